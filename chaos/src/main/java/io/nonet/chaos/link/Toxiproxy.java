@@ -44,9 +44,15 @@ record Toxiproxy(Machine machine) {
     private static final TypeReference<Map<String, Proxy>> PROXIES = new TypeReference<>() {};
     private static final int NOT_FOUND = 404;
 
-    /** The current proxies, by name. */
+    /** The current proxies, by name. Asks twice if necessary. */
     Map<String, Proxy> proxies() {
-        String answer = call("GET", "/proxies", null);
+        String answer;
+        try {
+            answer = call("GET", "/proxies", null);
+        } catch (LinkException late) {
+            // The first call to a droplet also opens an SSH session, which can take longer than an answer.
+            answer = call("GET", "/proxies", null);
+        }
         try {
             return MAPPER.readValue(answer, PROXIES);
         } catch (JsonProcessingException e) {

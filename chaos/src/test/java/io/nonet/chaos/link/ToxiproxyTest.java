@@ -2,6 +2,7 @@ package io.nonet.chaos.link;
 
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ToxiproxyTest {
@@ -34,13 +36,26 @@ class ToxiproxyTest {
         assertThat(isConverged(proxy(true))).isFalse();
     }
 
-    /** Whether a Toxiproxy with these proxies is as desired. */
+    @Test
+    void asksOnceMoreIfTheFirstCallFails() throws IOException {
+        assertThat(isConverged(1, proxy(true), proxy(true))).isTrue();
+        assertThatThrownBy(() -> isConverged(2, proxy(true), proxy(true)))
+                .isInstanceOf(LinkException.class)
+                .hasMessageContaining("GET /proxies: 500");
+    }
+
     private static boolean isConverged(Proxy desired, Proxy... found) throws IOException {
+        return isConverged(0, desired, found);
+    }
+
+    /** Whether a Toxiproxy with these proxies is as desired, if its first calls fail. */
+    private static boolean isConverged(int failures, Proxy desired, Proxy... found) throws IOException {
+        AtomicInteger calls = new AtomicInteger();
         byte[] proxies =
                 new JsonMapper().writeValueAsBytes(Arrays.stream(found).collect(toMap(Proxy::name, proxy -> proxy)));
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/proxies", exchange -> {
-            exchange.sendResponseHeaders(200, proxies.length);
+            exchange.sendResponseHeaders(calls.incrementAndGet() <= failures ? 500 : 200, proxies.length);
             exchange.getResponseBody().write(proxies);
             exchange.close();
         });
