@@ -225,6 +225,16 @@ public class AgentSystem {
         return self(node).version();
     }
 
+    /** Whether the agent on a node reports this version. Ignores the suffix of a custom build: agents do not report all of it. */
+    public boolean runsVersion(NodeSpec node, String version) {
+        return withoutSuffix(version(node)).equals(withoutSuffix(version));
+    }
+
+    /** Such as {@code 1.6.1} for {@code 1.6.1-own}. */
+    static String withoutSuffix(String version) {
+        return version.replaceFirst("[-+].*", "");
+    }
+
     /** An agent's report on itself; {@code raft} is empty for clients. */
     record Self(String version, Optional<RaftStatistics> raft) {}
 

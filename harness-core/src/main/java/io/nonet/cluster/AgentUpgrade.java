@@ -63,7 +63,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
 
     /** Whether the agent reports the new version and, if it is a server, has applied its log up to this index. */
     private boolean isUpgraded(Optional<Self> report, long applied) {
-        return report.filter(self -> self.version().equals(withoutSuffix(version)))
+        return report.filter(self -> self.version().equals(AgentSystem.withoutSuffix(version)))
                 .filter(self -> self.raft().map(RaftStatistics::appliedIndex).orElse(applied) >= applied)
                 .isPresent();
     }
@@ -72,14 +72,9 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
     private Optional<Self> report() {
         try {
             Self self = new AgentSystem(cluster, agent).self(node);
-            return Optional.of(new Self(withoutSuffix(self.version()), self.raft()));
+            return Optional.of(new Self(AgentSystem.withoutSuffix(self.version()), self.raft()));
         } catch (ClientException e) {
             return Optional.empty();
         }
-    }
-
-    /** Without the suffix of a custom build, such as {@code 1.6.1-own}: agents do not report all of it. */
-    private static String withoutSuffix(String version) {
-        return version.replaceFirst("[-+].*", "");
     }
 }

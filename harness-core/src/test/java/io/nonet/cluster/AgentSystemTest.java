@@ -79,6 +79,15 @@ class AgentSystemTest {
         assertThat(system.hasCaughtUp(foundUnhealthy("consul-1"))).isFalse();
     }
 
+    @Test
+    void comparesVersionsWithoutTheSuffixOfACustomBuild() {
+        NodeSpec server = system.servers().get(0);
+
+        assertThat(system.runsVersion(server, "1.14.3")).isTrue();
+        assertThat(system.runsVersion(server, "1.14.3-own-1f0c")).isTrue();
+        assertThat(system.runsVersion(server, "1.14.30")).isFalse();
+    }
+
     private static RaftStatistics raft(long term, long lastLogIndex, long commitIndex) {
         return new RaftStatistics("", term, lastLogIndex, commitIndex, commitIndex);
     }

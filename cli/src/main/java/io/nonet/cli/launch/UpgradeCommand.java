@@ -144,10 +144,12 @@ public final class UpgradeCommand extends ClusterCommand {
             for (AgentSystem system : cluster.systems()) {
                 Agent agent = system.agent();
                 List<NodeSpec> left = new ArrayList<>(system.agents());
-                left.removeIf(node -> version(cluster.topology(), node, agent).equals(version(target, node, agent)));
+                // Asks the agents, too: if an upgrade was killed, the recorded version may not run yet.
+                left.removeIf(node -> version(cluster.topology(), node, agent).equals(version(target, node, agent))
+                        && system.runsVersion(node, version(target, node, agent)));
                 while (!left.isEmpty()) {
                     NodeSpec node = next(agent, left, system::leader);
-                    upgrade(cluster, node, agent, target, handler);
+                    upgrade(cluster, node, system, target, handler);
                     left.remove(node);
                 }
             }
@@ -172,10 +174,12 @@ public final class UpgradeCommand extends ClusterCommand {
         return first.stream().filter(node -> !node.equals(leading)).findFirst().orElseThrow();
     }
 
-    private void upgrade(Cluster cluster, NodeSpec node, Agent agent, Topology target, InterruptHandler handler) {
+    private void upgrade(
+            Cluster cluster, NodeSpec node, AgentSystem system, Topology target, InterruptHandler handler) {
+        Agent agent = system.agent();
         String version = version(target, node, agent);
         terminal.say("nonet: %s: upgrading %s from %s to %s ..."
-                .formatted(node.name(), agent.title(), version(cluster.topology(), node, agent), version));
+                .formatted(node.name(), agent.title(), system.version(node), version));
         long start = cluster.timeline().nanos();
         handler.step(() -> {
             cluster.upgrade(node, agent, version);
