@@ -221,6 +221,15 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         state.read().map(DropletCluster::asComplete).ifPresent(state::write);
     }
 
+    /**
+     * Checks that no cluster of this folder has this name yet.
+     *
+     * @throws EnvironmentUnusableException if one has; names its run, or the folder with its certificates
+     */
+    public void requireFreeName(String cluster) {
+        state(cluster).requireFreeName();
+    }
+
     /** Whether a cluster is on DigitalOcean, according to its folder. */
     public boolean has(String cluster) {
         return state(cluster).exists();

@@ -9,6 +9,7 @@ import io.nonet.cli.command.Terminal;
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.reports.html.Page;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,7 +36,7 @@ public final class DashboardCommand extends ClusterCommand {
         if (port < 0 || port > LARGEST_PORT) {
             throw wrong("--port: expected 0 to " + LARGEST_PORT + ", found " + port);
         }
-        show(context, name(), port, open);
+        show(context, name(), port, open, terminal::print);
         return ExitCode.OK;
     }
 
@@ -43,9 +44,10 @@ public final class DashboardCommand extends ClusterCommand {
      * Serves the dashboard of a running cluster until this process is told to end.
      *
      * @param port the port to listen on; 0 for any free port
+     * @param printAddress prints the dashboard's address
      * @throws io.nonet.cluster.EnvironmentUnusableException if there is no such cluster, or the port is taken
      */
-    public static void show(CliContext context, String name, int port, boolean open) {
+    public static void show(CliContext context, String name, int port, boolean open, Consumer<String> printAddress) {
         Terminal terminal = context.terminal();
         FaultyCluster faulty = FaultyCluster.find(context, name);
         DashboardState state = new DashboardState();
@@ -54,7 +56,7 @@ public final class DashboardCommand extends ClusterCommand {
                 DashboardPoller poller =
                         new DashboardPoller(state, cluster.queries(), problem -> terminal.say("nonet: " + problem));
                 InterruptHandler handler = new InterruptHandler(signal -> sayClosed(terminal, faulty))) {
-            terminal.print(server.address());
+            printAddress.accept(server.address());
             terminal.say("Press Ctrl-C to close the dashboard; the cluster keeps running.");
             if (open && !Terminal.browse(server.address())) {
                 terminal.say("Cannot start a browser here. Open the address yourself.");

@@ -124,7 +124,8 @@ public final class UpCommand extends CliCommand {
             launchOnDocker(topology);
         }
         if (dashboard && !cloud.dryRun) {
-            DashboardCommand.show(context, topology.name(), 0, false);
+            // With --json, standard output has only the JSON object.
+            DashboardCommand.show(context, topology.name(), 0, false, json ? terminal::say : terminal::print);
         }
         return ExitCode.OK;
     }
@@ -162,6 +163,7 @@ public final class UpCommand extends CliCommand {
         if (chosen.compareTo(CloudLaunch.SHORTEST_LIFETIME) < 0) {
             throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
         }
+        context.droplets().requireFreeName(topology.name());
         Quote quote = cloud.quote(context, topology, chosen);
         if (cloud.dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));

@@ -188,6 +188,13 @@ class CloudCommandsTest {
     }
 
     @Test
+    void refusesANameInUseBeforeItShowsAPrice() {
+        reserve(START.plus(Duration.ofHours(4)));
+        assertThat(run("up", "--on", "digitalocean", "--region", "sgp1")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(terminal.said()).contains("The name nonet is in use").doesNotContain("an hour");
+    }
+
+    @Test
     void sshDoesNotGetTheToken() {
         reserve(START.plus(Duration.ofHours(4)));
         ProcessBuilder ssh = TestingExec.process(context(), "nonet", "consul-0", List.of("env"));
