@@ -2,10 +2,15 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.docker.DockerProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +35,11 @@ class StoppedClusterIT {
             assertThat(nonet("exec", "consul-0", "--", "consul", "kv", "put", "kept", "yes"))
                     .isEqualTo(ExitCode.OK);
 
+            assertThat(fourDaysLater(ExitCode.FAILED, "status").printed())
+                    .contains("Its certificates have expired. Renew them with ./nonet start --name " + NAME);
+            assertThat(fourDaysLater(ExitCode.UNUSABLE, "heal").said())
+                    .contains("The certificates of cluster " + NAME + " expired", "./nonet start --name " + NAME);
+
             assertThat(nonet("stop")).isEqualTo(ExitCode.OK);
             TestingCommand status = start("status");
             assertThat(status.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -45,6 +55,15 @@ class StoppedClusterIT {
         } finally {
             assertThat(nonet("down")).isEqualTo(ExitCode.OK);
         }
+    }
+
+    /** Runs a command in this process, at a time when the cluster's certificates have expired. */
+    private TestingTerminal fourDaysLater(int exitCode, String command) {
+        TestingTerminal terminal = TestingTerminal.plain();
+        Clock later = Clock.offset(Clock.systemUTC(), Duration.ofDays(4));
+        CliContext context = new CliContext(terminal.terminal(), later, folder, Map.of(), DockerProvisioner::connect);
+        assertThat(TestingNonet.run(context, command, "--name", NAME)).isEqualTo(exitCode);
+        return terminal;
     }
 
     private int nonet(String command, String... arguments) throws IOException, InterruptedException {

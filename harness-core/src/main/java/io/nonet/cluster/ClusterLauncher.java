@@ -118,9 +118,14 @@ public record ClusterLauncher(
 
     private static void awaitReady(Cluster cluster, Boot boot, Duration within) {
         long deadline = System.nanoTime() + within.toNanos();
-        phase(cluster, "agents", () -> boot.awaitAgents(within));
-        phase(cluster, "gossip", () -> cluster.readiness().awaitGossip(timeLeft(deadline)));
-        phase(cluster, "ready", () -> cluster.readiness().await(timeLeft(deadline)));
+        try {
+            phase(cluster, "agents", () -> boot.awaitAgents(within));
+            phase(cluster, "gossip", () -> cluster.readiness().awaitGossip(timeLeft(deadline)));
+            phase(cluster, "ready", () -> cluster.readiness().await(timeLeft(deadline)));
+        } catch (NotReadyException e) {
+            // Names the whole limit: the later phases know only the time that was left for them.
+            throw new NotReadyException(cluster.name(), within, e.problems());
+        }
     }
 
     private static Duration timeLeft(long deadline) {
@@ -176,10 +181,14 @@ public record ClusterLauncher(
      * @throws EnvironmentUnusableException if there is none, it is incomplete, or its certificates are missing
      */
     public Cluster attach(String name, Timeline timeline) {
-        ProvisionedCluster found = find(name);
-        Topology topology = found.topology().orElseThrow(() -> incomplete(name));
+        return attach(find(name), timeline);
+    }
+
+    /** Like {@link #attach(String, Timeline)}, for a cluster that was {@linkplain #find found} before. */
+    public Cluster attach(ProvisionedCluster found, Timeline timeline) {
+        Topology topology = found.topology().orElseThrow(() -> incomplete(found.name()));
         if (!found.complete() || found.machines().size() < topology.nodes().size()) {
-            throw incomplete(name);
+            throw incomplete(found.name());
         }
         // Fails now if the certificates are missing, not at the first call to an agent.
         directory(found).read();

@@ -21,6 +21,11 @@ public record Lease(String run, Owner owner, boolean detached, Instant expires, 
         requireNonNull(directory, "directory");
     }
 
+    /** Whether the certificates are no longer valid at this time. */
+    public boolean hasExpired(Instant now) {
+        return !expires.isAfter(now);
+    }
+
     /** The same lease with the expiry time of the current certificates. The labels keep the old time, because they cannot be changed. */
     public Lease renewed() {
         if (!directory.isAbsolute()) {

@@ -1,7 +1,10 @@
 package io.nonet.cli.command;
 
+import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.digitalocean.DropletPlace;
 import io.nonet.digitalocean.DropletProvisioner;
@@ -13,6 +16,7 @@ import io.nonet.topology.pki.ClusterSecrets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -97,10 +101,18 @@ public record CliContext(
     /**
      * Connects to a cluster that is complete.
      *
-     * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, or it is incomplete
+     * @throws EnvironmentUnusableException if there is none, it is incomplete, or its certificates have expired
      */
     public Cluster attach(String cluster, Timeline timeline) {
-        return launcher(provisioner(cluster)).attach(cluster, timeline);
+        ClusterLauncher launcher = launcher(provisioner(cluster));
+        Instant now = clock.instant();
+        ProvisionedCluster found = launcher.find(cluster);
+        found.lease().filter(lease -> lease.hasExpired(now)).ifPresent(lease -> {
+            throw new EnvironmentUnusableException(
+                    "The certificates of cluster " + cluster + " " + HumanText.expiry(lease.expires(), now) + ".",
+                    "./nonet start" + ClusterCommand.nameOption(cluster) + " renews them.");
+        });
+        return launcher.attach(found, timeline);
     }
 
     /** A launcher for finding, connecting to and removing clusters. */

@@ -69,7 +69,8 @@ public final class PowerCommands {
             ClusterLauncher launcher = context.launcher(context.provisioner(name));
             ProvisionedCluster found = launcher.find(name);
             Instant now = context.clock().instant();
-            Optional<Instant> expired = found.lease().map(Lease::expires).filter(end -> !end.isAfter(now));
+            Optional<Instant> expired =
+                    found.lease().filter(lease -> lease.hasExpired(now)).map(Lease::expires);
             if (expired.isPresent()) {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);

@@ -17,6 +17,7 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.digitalocean.DropletProvisioner;
 import io.nonet.digitalocean.RunId;
 import io.nonet.digitalocean.RunResources;
+import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.digitalocean.api.DigitalOceanException;
 import io.nonet.docker.DockerProvisioner;
 import java.time.Duration;
@@ -79,6 +80,10 @@ public final class RemovalCommands {
             directory.delete();
             if (resources == 0) {
                 terminal.print("There is no cluster " + name + "; nothing to remove.");
+                if (context.environment().containsKey(ApiAccess.TOKEN)) {
+                    terminal.say("For a cluster on DigitalOcean that was launched from another folder, add --on"
+                            + " digitalocean.");
+                }
             } else {
                 int machines = found.map(known -> known.machines().size()).orElse(0);
                 terminal.print(
@@ -181,7 +186,7 @@ public final class RemovalCommands {
                         : Optional.of("its launch did not finish, and its owner is unknown");
             }
             Lease lease = cluster.lease().get();
-            if (!lease.expires().isAfter(now)) {
+            if (lease.hasExpired(now)) {
                 return Optional.of("it " + HumanText.expiry(lease.expires(), now));
             }
             if (alive.test(lease.owner())) {

@@ -87,7 +87,12 @@ public record ClusterStatus(
         } else {
             down.forEach(node -> problems.add(down(node)));
         }
-        boolean hasCertificate = true;
+        boolean hasCertificate = found.lease()
+                .filter(lease -> lease.hasExpired(context.clock().instant()))
+                .isEmpty();
+        if (!hasCertificate) {
+            problems.add("Its certificates have expired. Renew them with ./nonet start" + nameOption(name) + ".");
+        }
         try {
             cluster.directory().read();
         } catch (EnvironmentUnusableException e) {
