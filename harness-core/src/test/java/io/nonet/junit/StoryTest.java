@@ -143,16 +143,21 @@ class StoryTest {
 
     @Test
     void aTimeOutHasTheLastValue() {
-        ConditionFactory wait = Awaitility.await("two leaders").atMost(Duration.ofMillis(150));
+        // Only one look, at the start: a later one might still be in progress when the time is up.
+        Duration limit = Duration.ofMillis(500);
+        ConditionFactory wait = Awaitility.await("two leaders")
+                .pollDelay(Duration.ZERO)
+                .pollInterval(limit)
+                .atMost(limit);
 
         assertThat(reasonOf(() -> wait.untilAsserted(() -> assertThat(1).isEqualTo(2))))
-                .startsWith("timed out after 150 milliseconds waiting for two leaders: ")
+                .startsWith("timed out after 500 milliseconds waiting for two leaders: ")
                 .contains("expected: 2")
                 .doesNotContain("ambda");
         assertThat(reasonOf(() -> wait.until(() -> List.of("a", "b"), List::isEmpty)))
-                .isEqualTo("timed out after 150 milliseconds waiting for two leaders: [a, b]");
+                .isEqualTo("timed out after 500 milliseconds waiting for two leaders: [a, b]");
         assertThat(reasonOf(() -> wait.until(() -> false)))
-                .isEqualTo("timed out after 150 milliseconds waiting for two leaders");
+                .isEqualTo("timed out after 500 milliseconds waiting for two leaders");
     }
 
     @Test

@@ -161,7 +161,7 @@ class CleanSlateIT {
     @Order(5)
     void leavesAFault(Cluster cluster) {
         sharedName = cluster.name();
-        Chaos.on(cluster).inject(new ProcessFault("consul-1", Service.CONSUL, Action.KILL));
+        Chaos.on(cluster).inject(new ProcessFault("consul-0", Service.CONSUL, Action.KILL));
     }
 
     @Test
