@@ -1,23 +1,40 @@
 package io.nonet.chaos;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import io.nonet.cluster.Service;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A fault of one service on a node, usually an agent. It ends if the node's machine is powered off. */
-sealed interface AgentFault extends NodeFault permits ProcessFault, DiskFault, OpenFilesFault, CpuStarvationFault {
+interface AgentFault extends NodeFault {
     /**
-     * A shell script that ends these faults on a machine, whether they are in the journal or not: failing disks, too many open files and
-     * CPU starvation. For each affected agent it prints a line with its name and its problem, such as
-     * {@code consul had a failing disk}.
+     * Marks a type of fault that changes something on the node, so that {@link Chaos#healAll} can end it even without a record of it. Stopped
+     * and frozen services need none.
      */
-    String END_ALL = DiskFault.FUNCTIONS + OpenFilesFault.FUNCTIONS + CpuStarvationFault.FUNCTIONS + """
-            for agent in consul nomad; do
-                end /run/nonet-disk-$agent.pid && echo $agent had a failing disk
-                restore $agent && echo $agent had no file descriptors left
-                feed $agent && echo $agent had hardly any processor time
-            done
-            """;
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.TYPE)
+    @interface Leftover {
+        /** A shell script that ends the fault of the agent named {@code $agent}. Its last command succeeds only if there was one. */
+        String end();
+
+        /** What was wrong with the agent, such as {@code had a failing disk}. */
+        String problem();
+    }
+
+    /** A shell script that ends all leftovers on a machine. Prints a line for each, such as {@code consul had a failing disk}. */
+    static String endLeftovers() {
+        return Arrays.stream(Fault.class.getAnnotation(JsonSubTypes.class).value())
+                .flatMap(type -> Stream.ofNullable(type.value().getAnnotation(Leftover.class)))
+                .map(leftover -> leftover.end() + " && echo $agent " + leftover.problem())
+                .collect(Collectors.joining("\n", "for agent in consul nomad; do\n", "\ndone"));
+    }
 
     Service service();
 

@@ -229,7 +229,7 @@ public class Chaos {
         private void repairServices(Machine machine) {
             List<Service> services = Service.of(cluster.topology(), machine.node());
             // Traces end first: a process that is traced cannot be resumed.
-            List<String> ended = machine.exec(NodeMechanism.COMMAND, List.of("sh", "-c", AgentFault.END_ALL))
+            List<String> ended = machine.exec(NodeMechanism.COMMAND, List.of("sh", "-c", AgentFault.endLeftovers()))
                     .stdout()
                     .lines()
                     .toList();

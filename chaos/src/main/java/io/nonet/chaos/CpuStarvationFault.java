@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  * still works, but slowly. Control groups could do this too, but those of a server's container are read-only.
  */
 @JsonTypeName("cpu-starvation")
+@AgentFault.Leftover(end = CpuStarvationFault.FUNCTIONS + "feed $agent", problem = "had hardly any processor time")
 public record CpuStarvationFault(String node, Agent agent) implements AgentFault {
     /** The number of times that the state of the agent's process is read, 10 ms apart: over two periods of the fault. */
     private static final int LOOKS = 50;

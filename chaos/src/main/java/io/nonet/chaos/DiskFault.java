@@ -19,6 +19,7 @@ import java.util.Locale;
  * write logs and snapshots, for which it uses plain {@code write}.
  */
 @JsonTypeName("disk")
+@AgentFault.Leftover(end = DiskFault.FUNCTIONS + "end /run/nonet-disk-$agent.pid", problem = "had a failing disk")
 public record DiskFault(String node, Service service, Failure failure) implements AgentFault {
     private static final Duration WRITE = Duration.ofSeconds(1);
     /**

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Describes a fault; {@link Chaos#inject} injects it.
  *
  * <p>Each type of fault is one record with everything about it: its JSON form, what it affects, and how it is injected, proved and
- * healed. {@code docs/extending.md} says how to add a type.
+ * healed. The list below has all types; {@code docs/extending.md} says how to add one.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
 @JsonSubTypes({

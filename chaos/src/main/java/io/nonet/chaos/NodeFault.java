@@ -4,7 +4,7 @@ import io.nonet.topology.Topology;
 import java.util.List;
 
 /** A fault of one node: of its machine, its clock, or one of its services. */
-sealed interface NodeFault extends Fault permits AgentFault, MachineFault, ClockFault {
+non-sealed interface NodeFault extends Fault {
     String node();
 
     @Override

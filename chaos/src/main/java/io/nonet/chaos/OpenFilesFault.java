@@ -12,6 +12,7 @@ import io.nonet.topology.Agent;
  * Healing restores its limit.
  */
 @JsonTypeName("open-files")
+@AgentFault.Leftover(end = OpenFilesFault.FUNCTIONS + "restore $agent", problem = "had no file descriptors left")
 public record OpenFilesFault(String node, Agent agent) implements AgentFault {
     /** Shell functions that read and set the soft limit of an agent's process. {@code use_up} keeps the old limit in a file on the node. */
     static final String FUNCTIONS = """

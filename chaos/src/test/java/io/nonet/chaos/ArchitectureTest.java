@@ -3,6 +3,8 @@ package io.nonet.chaos;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -10,6 +12,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
+import java.util.List;
 
 @AnalyzeClasses(packages = "io.nonet.chaos", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -24,6 +27,19 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..", "io.nonet.docker..");
+
+    /** A type that is missing could be injected, but its record could not be read again. */
+    @ArchTest
+    static void everyTypeOfFaultIsListed(JavaClasses classes) {
+        List<String> types = classes.get(Fault.class).getAllSubclasses().stream()
+                .filter(type -> !type.isInterface())
+                .map(JavaClass::getName)
+                .toList();
+        assertThat(Fault.class.getAnnotation(JsonSubTypes.class).value())
+                .as("the list in Fault")
+                .extracting(type -> type.value().getName())
+                .containsExactlyInAnyOrderElementsOf(types);
+    }
 
     @ArchTest
     static void classesWereReallyScanned(JavaClasses classes) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,7 +18,6 @@ import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,18 +70,5 @@ class FaultTest {
                     .isInstanceOf(JsonProcessingException.class)
                     .hasMessageContaining("problem: " + field.getName());
         }
-    }
-
-    @Test
-    void everyTypeIsListedForJson() {
-        assertThat(Fault.class.getAnnotation(JsonSubTypes.class).value())
-                .<Class<?>>extracting(JsonSubTypes.Type::value)
-                .containsExactlyInAnyOrderElementsOf(types(Fault.class).toList());
-    }
-
-    private static Stream<Class<?>> types(Class<?> type) {
-        return type.isInterface()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(FaultTest::types)
-                : Stream.of(type);
     }
 }

@@ -2,6 +2,7 @@ package io.nonet.cli.test;
 
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
+import io.nonet.chaos.schedule.FaultKind;
 import io.nonet.chaos.schedule.Overlaps;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,8 +92,9 @@ public final class TortureCommand extends ClusterCommand {
     @Option(
             names = "--faults",
             paramLabel = "KIND=N[,...]",
-            description = "The kinds of faults, each with its weight in the draw. Default: all kinds but"
-                    + " too-many-open-files and cpu-starvation; the last lines of the output show them.")
+            completionCandidates = KindLabels.class,
+            description = "The kinds of faults, each with its weight in the draw. Kinds: ${COMPLETION-CANDIDATES}."
+                    + " Default: the kinds up to machine-down, mostly partitions and kills.")
     private @Nullable String faults;
 
     @Option(
@@ -225,6 +228,14 @@ public final class TortureCommand extends ClusterCommand {
                 weights().toString(),
                 "--overlap",
                 Integer.toString(overlap));
+    }
+
+    /** The kinds of faults, for the help and the completion of {@code --faults}. */
+    static final class KindLabels implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(FaultKind.values()).map(FaultKind::label).iterator();
+        }
     }
 
     /** Writes a schedule to a file for the option {@code --schedule}. */
