@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
@@ -49,6 +50,9 @@ public final class EngineConnection {
     private static final Set<String> SCHEMES = Set.of("unix", "tcp", "npipe");
     private static final List<String> TLS_FILES = List.of("ca.pem", "cert.pem", "key.pem");
     private static final String DEFAULT_STRATEGY = "org.testcontainers.dockerclient.UnixSocketClientProviderStrategy";
+
+    /** For sockets, which have no TLS. Without a context, docker-java loads all of Java's trusted certificates: a tenth of a second. */
+    private static final SSLConfig UNUSED_TLS = () -> new SSLContext(null, null, "none") {};
 
     final URI host;
     /** Null for a socket, and for TCP without encryption. */
@@ -277,7 +281,7 @@ public final class EngineConnection {
                 .build();
         var http = new ZerodepDockerHttpClient.Builder()
                 .dockerHost(host)
-                .sslConfig(tls)
+                .sslConfig(host.getScheme().equals("tcp") ? tls : UNUSED_TLS)
                 .connectionTimeout(Duration.ofSeconds(5))
                 // The longest single call is the start of a container on a busy machine: seconds.
                 .responseTimeout(Duration.ofMinutes(1))

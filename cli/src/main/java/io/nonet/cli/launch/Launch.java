@@ -127,8 +127,7 @@ public record Launch(
                 new ClusterLauncher(interruptible, context.clock(), stays, context.workingDirectory(), lifetime, limit);
         Instant expires = context.clock().instant().plus(lifetime);
         Cluster cluster = launcher.launch(topology, record.folder().runId(), record.timeline(), interruptible);
-        ClusterStatus status =
-                new ClusterStatus(cluster.topology(), List.of(), ClusterStatus.nodes(cluster), Optional.of(expires));
+        ClusterStatus status = ClusterStatus.ofReady(cluster, expires);
         interruptible.handler.blockIfEnding();
         finish(record, Verdict.PASSED, "the cluster is ready", context.terminal());
         return status;

@@ -79,13 +79,12 @@ public record ClusterStatus(
         if (!found.complete()) {
             problems.add("Its launch has not finished.");
         }
-        List<NodeSpec> down = cluster.topology().nodes().stream()
-                .filter(node -> !isUp(cluster, node))
-                .toList();
-        if (cluster.machinesOff().size() == cluster.topology().nodes().size()) {
+        List<NodeSpec> all = cluster.topology().nodes();
+        List<NodeSpec> up = nodesUp(cluster);
+        if (up.isEmpty() && cluster.machines().size() == all.size()) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption(name) + ".");
         } else {
-            down.forEach(node -> problems.add(down(node)));
+            all.stream().filter(node -> !up.contains(node)).forEach(node -> problems.add(down(node)));
         }
         boolean hasCertificate = found.lease()
                 .filter(lease -> lease.hasExpired(context.clock().instant()))
@@ -103,7 +102,7 @@ public record ClusterStatus(
         if (problems.isEmpty()) {
             problems.addAll(cluster.readiness().problems());
         }
-        List<NodeStatus> nodes = nodes(cluster, hasCertificate);
+        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
         if (problems.isEmpty()) {
             problems.addAll(problems(nodes));
         }
@@ -117,15 +116,19 @@ public record ClusterStatus(
                 cluster.topology(), problems, nodes, found.lease().map(Lease::expires));
     }
 
-    /** The status of all nodes of a cluster. */
-    public static List<NodeStatus> nodes(Cluster cluster) {
-        return nodes(cluster, true);
+    /** The status of a cluster that has just become ready, so all its machines are up. */
+    public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
+        List<NodeStatus> nodes = nodes(cluster, cluster.topology().nodes(), true);
+        return new ClusterStatus(cluster.topology(), List.of(), nodes, Optional.of(expires));
     }
 
-    private static List<NodeStatus> nodes(Cluster cluster, boolean hasCertificate) {
-        List<NodeSpec> up = cluster.topology().nodes().stream()
-                .filter(node -> isUp(cluster, node))
-                .toList();
+    /** The status of all nodes of a cluster. */
+    public static List<NodeStatus> nodes(Cluster cluster) {
+        return nodes(cluster, nodesUp(cluster), true);
+    }
+
+    /** @param up the nodes whose machines are up */
+    private static List<NodeStatus> nodes(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
         // Consul and Nomad in parallel, since agents without a leader take long to answer.
         List<Map<NodeSpec, AgentStatus>> agents =
                 Parallel.map(cluster.systems(), system -> agents(cluster, system, up, hasCertificate));
@@ -139,8 +142,13 @@ public record ClusterStatus(
                 .toList();
     }
 
-    private static boolean isUp(Cluster cluster, NodeSpec node) {
-        return cluster.findMachine(node).filter(Machine::isUp).isPresent();
+    /** The nodes whose machines exist and are up. */
+    private static List<NodeSpec> nodesUp(Cluster cluster) {
+        List<Machine> off = cluster.machinesOff();
+        return cluster.machines().stream()
+                .filter(machine -> !off.contains(machine))
+                .map(Machine::node)
+                .toList();
     }
 
     /** The status of the agents of Consul or Nomad, on machines that are up. */
