@@ -19,8 +19,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Waits until all agents of a new cluster answer. Their machines start them, a Nomad client as soon as its servers listen. */
 final class Boot {
-    /** The time between two checks of all agents, per node: more frequent ones would slow down the start of a large cluster. */
-    private static final Duration POLL_PER_NODE = Duration.ofMillis(5);
+    /** The pause between two checks, for each agent that is still silent: asking more often would slow down their start. */
+    private static final Duration PAUSE_PER_AGENT = Duration.ofMillis(10);
 
     private static final Duration CRASH_CHECK_INTERVAL = Duration.ofSeconds(1);
     /** An agent may crash once for another reason than its configuration, such as links that were late. */
@@ -50,7 +50,7 @@ final class Boot {
         try {
             Awaitility.await("all agents answer")
                     .pollDelay(Duration.ZERO)
-                    .pollInterval(POLL_PER_NODE.multipliedBy(nodes.size()))
+                    .pollInterval((count, last) -> PAUSE_PER_AGENT.multipliedBy(silentAgents()))
                     .atMost(within)
                     .until(() -> {
                         if (Parallel.map(nodes, this::answers).contains(false)) {
@@ -75,6 +75,17 @@ final class Boot {
         }
     }
 
+    private long silentAgents() {
+        return cluster.systems().stream()
+                .flatMap(system -> system.agents().stream().map(node -> name(node, system.agent())))
+                .filter(agent -> !answering.contains(agent))
+                .count();
+    }
+
+    private static String name(NodeSpec node, Agent agent) {
+        return node.name() + "/" + agent.label();
+    }
+
     private boolean answers(NodeSpec node) {
         boolean all = true;
         for (AgentSystem system : cluster.systems()) {
@@ -86,7 +97,7 @@ final class Boot {
 
     /** Whether an agent has answered since the start. Asks it only until it has. */
     private boolean answers(NodeSpec node, AgentSystem system) {
-        String agent = node.name() + "/" + system.service().label();
+        String agent = name(node, system.agent());
         if (answering.contains(agent)) {
             return true;
         }
@@ -120,7 +131,7 @@ final class Boot {
         for (NodeSpec node : topology.nodes()) {
             for (Agent agent : Agent.values()) {
                 List<ConfigurationFile> userFiles = topology.configuration(agent, node.role());
-                String name = node.name() + "/" + agent.label();
+                String name = name(node, agent);
                 if (!userFiles.isEmpty()
                         && !answering.contains(name)
                         && isDown(node, Service.of(agent))
