@@ -22,7 +22,9 @@ import io.nonet.digitalocean.api.Pauses.Retries;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +39,10 @@ import java.util.function.Supplier;
  * {@link DigitalOceanException}. Safe for use by several threads.
  */
 public final class DigitalOceanApi {
-    /**
-     * The time between two calls. It allows 200 calls a minute, and the API 250. With 250 ms between them, five could arrive within a
-     * second if the first was delayed.
-     */
+    /** The time between the starts of two calls. It allows 200 calls a minute, and the API 250. */
     private static final Duration INTERVAL = Duration.ofMillis(300);
+    /** The most calls that reach the API within a second, even if some are delayed on their way. */
+    private static final int MOST_PER_SECOND = 4;
 
     private static final String PATH = "[A-Za-z0-9/_.~?&=%:+,-]+";
 
@@ -50,6 +51,9 @@ public final class DigitalOceanApi {
 
     private final Exchange exchange;
     private final Pauses pauses;
+    /** When the last calls ended, oldest first. */
+    private final Deque<Long> lastEnds = new ArrayDeque<>();
+
     private long nextCall;
     private volatile int callsLeft = Integer.MAX_VALUE;
 
@@ -302,6 +306,8 @@ public final class DigitalOceanApi {
             reply = exchange.send(call);
         } catch (IOException e) {
             throw DigitalOceanException.unanswered(call, e);
+        } finally {
+            callEnded();
         }
         reply.number("ratelimit-remaining").ifPresent(left -> callsLeft = left);
         if (reply.status() / 100 != 2) {
@@ -313,6 +319,15 @@ public final class DigitalOceanApi {
     private synchronized void awaitTurn() {
         pauses.pause(Duration.ofNanos(nextCall - pauses.nanos()));
         nextCall = pauses.nanos() + INTERVAL.toNanos();
+    }
+
+    /** A call may have reached the API only just before its end, so a second counts from there. */
+    private synchronized void callEnded() {
+        lastEnds.add(pauses.nanos());
+        if (lastEnds.size() == MOST_PER_SECOND) {
+            nextCall =
+                    Math.max(nextCall, lastEnds.remove() + Duration.ofSeconds(1).toNanos());
+        }
     }
 
     /** The path of the next page; empty on the last. Leaves out the host, so that the token is sent to no other server. */

@@ -98,6 +98,22 @@ class DigitalOceanApiTest {
     }
 
     @Test
+    void fourCallsASecondArriveAtMostIfOneIsDelayed() {
+        List<Long> arrivals = new ArrayList<>();
+        DigitalOceanApi delayed = new DigitalOceanApi(
+                call -> {
+                    time.pause(Duration.ofMillis(arrivals.isEmpty() ? 280 : 0));
+                    arrivals.add(Duration.ofNanos(time.nanos()).toMillis());
+                    return new Reply(200, Headers.of(), "{\"tags\":[]}");
+                },
+                time);
+        for (int i = 0; i < 6; i++) {
+            delayed.tags();
+        }
+        assertThat(arrivals).containsExactly(280L, 300L, 600L, 900L, 1280L, 1580L);
+    }
+
+    @Test
     void waitsAsLongAsTheApiAsks() {
         answers.add(
                 new Reply(429, Headers.of("Retry-After", "17"), "{\"id\":\"too_many_requests\",\"message\":\"slow\"}"));
