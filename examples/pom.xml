@@ -41,6 +41,7 @@
                         <failIfNoTests>true</failIfNoTests>
                         <nonet.ryuk>${nonet.ryuk}</nonet.ryuk>
                     </properties>
+                    <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
                     <streamLogsOnFailures>true</streamLogsOnFailures>
                     <failIfNoProjects>true</failIfNoProjects>
                     <skipInstallation>${skipExamples}</skipInstallation>
