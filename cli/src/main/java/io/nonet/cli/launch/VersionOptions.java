@@ -19,9 +19,9 @@ public final class VersionOptions extends CommandOptions {
     @Option(
             names = "--consul",
             paramLabel = "[WHERE=]VERSION",
-            description =
-                    "The version of Consul, such as 1.15.4. Put a role or a node before it to set only theirs,"
-                            + " such as consul-1=1.15.4. Repeatable. Default: as in the topology file, if there is one, else the default version.")
+            description = "The version of Consul, such as 1.15.4. Put a role or a node before it to set only theirs,"
+                    + " such as consul-1=1.15.4. Repeatable. Default: as in the topology file, if there is one, else"
+                    + " the default version.")
     private List<String> consul = new ArrayList<>();
 
     @Option(names = "--nomad", paramLabel = "[WHERE=]VERSION", description = "The version of Nomad; see --consul.")
