@@ -150,7 +150,8 @@
                             <testClassesDirectory>${project.build.outputDirectory}</testClassesDirectory>
                             <!-- Scenarios mostly wait, so two run at once. Each runs in its own JVM, which has its own
                                  shared clusters. With three on two cores, a leader lost its lease of 500 ms, because both
-                                 followers got processor time too late. -->
+                                 followers got processor time too late. Three save a fifth of the time, but double the longest
+                                 gaps between writes. -->
                             <forkCount>${scenarios.forks}</forkCount>
                             <!-- Runs most classes with the same topology one after the other, which saves launches. -->
                             <runOrder>alphabetical</runOrder>

@@ -163,11 +163,11 @@ public final class UpCommand extends CliCommand {
         if (chosen.compareTo(CloudLaunch.SHORTEST_LIFETIME) < 0) {
             throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
         }
-        context.droplets().requireFreeName(topology.name());
         Quote quote = cloud.quote(context, topology, chosen);
         if (cloud.dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));
         } else {
+            context.droplets().requireFreeName(topology.name());
             cloud.accept(context, quote, limit, keep, typedCommandLine()).run(this::report);
         }
     }

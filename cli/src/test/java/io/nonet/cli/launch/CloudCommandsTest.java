@@ -9,6 +9,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.launch.RemovalCommands.CloudRemoval;
 import io.nonet.cli.use.TestingExec;
+import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
@@ -23,7 +24,9 @@ import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.TestingTime;
 import io.nonet.digitalocean.setup.MachineSetUp;
 import io.nonet.topology.Topology;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -188,10 +191,15 @@ class CloudCommandsTest {
     }
 
     @Test
-    void refusesANameInUseBeforeItShowsAPrice() {
-        reserve(START.plus(Duration.ofHours(4)));
+    void refusesTheNameOfALocalClusterBeforeItAsksToAcceptThePrice() throws IOException {
+        Path certificate = ClusterDirectory.of(folder, "nonet").certificate();
+        Files.createDirectories(certificate.getParent());
+        Files.createFile(certificate);
+
         assertThat(run("up", "--on", "digitalocean", "--region", "sgp1")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(terminal.said()).contains("The name nonet is in use").doesNotContain("an hour");
+        assertThat(run("up", "--on", "digitalocean", "--region", "sgp1", "--dry-run"))
+                .isEqualTo(ExitCode.OK);
     }
 
     @Test
