@@ -1,7 +1,13 @@
 package io.nonet.digitalocean;
 
+import io.nonet.client.Download;
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The only address that may connect to the droplets.
@@ -9,6 +15,11 @@ import java.net.UnknownHostException;
  * @param cidr in CIDR notation, with the suffix {@code /32}
  */
 public record OperatorAddress(String cidr) {
+    private static final URI ADDRESS_SERVICE = URI.create("https://checkip.amazonaws.com");
+
+    /** More bytes than any address has. */
+    private static final int LONGEST_ANSWER = 100;
+
     public OperatorAddress {
         if (!cidr.matches("[0-9.]+/32")) {
             throw new IllegalArgumentException("Expected one address in CIDR notation, found '" + cidr + "'");
@@ -31,6 +42,32 @@ public record OperatorAddress(String cidr) {
             // A part is above 255: refused below.
         }
         throw new IllegalArgumentException("expected one IPv4 address such as 203.0.113.7, found '" + text + "'");
+    }
+
+    /**
+     * This computer's public address, according to a web service.
+     *
+     * @throws EnvironmentUnusableException if the service does not return one
+     */
+    public static OperatorAddress ofThisComputer() {
+        return accordingTo(ADDRESS_SERVICE);
+    }
+
+    static OperatorAddress accordingTo(URI service) {
+        try (InputStream answer = Download.open(service)) {
+            return parse(new String(answer.readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII).strip());
+        } catch (IOException e) {
+            throw unknown("cannot ask " + service + " (" + e.getMessage() + ")", e);
+        } catch (IllegalArgumentException e) {
+            throw unknown(service + " did not return one", e);
+        }
+    }
+
+    private static EnvironmentUnusableException unknown(String why, Exception cause) {
+        return new EnvironmentUnusableException(
+                "Cannot determine this computer's public IP address: " + why + ".",
+                "Set it with --operator ADDRESS.",
+                cause);
     }
 
     private static boolean canConnect(InetAddress address) {

@@ -1,4 +1,4 @@
-/** The common part of the Consul and Nomad clients: HTTP over mutual TLS, exceptions, and types that both APIs share. */
+/** HTTP: downloads, and what the Consul and Nomad clients share, such as mutual TLS, exceptions and types. */
 @NullMarked
 package io.nonet.client;
 

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.originOwner
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
@@ -18,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.net.URLConnection;
 import java.util.Date;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,6 +55,11 @@ public final class HouseRules {
             .should()
             .callConstructorWhere(targetOwner(belongToAnyOf(RuntimeException.class, Exception.class, Error.class))
                     .and(originOwner(not(assignableTo(Throwable.class)))));
+
+    @ArchTest
+    public static final ArchRule okHttpIsTheOnlyHttpClient = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAPackage("java.net.http").or(assignableTo(URLConnection.class)));
 
     /** For modules that take all times from the timeline. */
     public static final ArchRule momentsComeFromTheTimeline =

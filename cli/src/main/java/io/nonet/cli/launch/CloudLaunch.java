@@ -1,7 +1,5 @@
 package io.nonet.cli.launch;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
@@ -21,10 +19,6 @@ import io.nonet.digitalocean.setup.UploadedPrograms;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,9 +28,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,9 +45,6 @@ final class CloudLaunch extends ProviderOption {
 
     /** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
     private static final int MOST_DIGITS = 9;
-
-    private static final URI ADDRESS_SERVICE = URI.create("https://checkip.amazonaws.com");
-    private static final Duration ADDRESS_LIMIT = Duration.ofSeconds(10);
 
     @Option(names = "--region", paramLabel = "REGION", description = "On DigitalOcean: the region, such as sgp1.")
     private @Nullable String region;
@@ -221,7 +209,7 @@ final class CloudLaunch extends ProviderOption {
                     "The price was accepted too late: the cluster would expire before it is ready.",
                     "Launch again, with --yes or a longer --ttl.");
         }
-        OperatorAddress operator = operator().orElseGet(CloudLaunch::publicAddress);
+        OperatorAddress operator = operator().orElseGet(OperatorAddress::ofThisComputer);
         DropletProvisioner droplets =
                 DropletProvisioner.launching(account, context.workingDirectory(), accepted, operator, setUp(context));
         Map<String, String> images = Map.of("digitalocean", accepted.image());
@@ -263,34 +251,5 @@ final class CloudLaunch extends ProviderOption {
         return new MachineSetUp(new UploadedPrograms(
                 new ImagePrograms(context.engine().get()),
                 context.cacheDirectory().resolve("droplets")));
-    }
-
-    /** This computer's public IP address, according to a web service. */
-    private static OperatorAddress publicAddress() {
-        try {
-            HttpResponse<String> answer = HttpClient.newHttpClient()
-                    .sendAsync(
-                            HttpRequest.newBuilder(ADDRESS_SERVICE).build(),
-                            HttpResponse.BodyHandlers.ofString(US_ASCII))
-                    .get(ADDRESS_LIMIT.toSeconds(), TimeUnit.SECONDS);
-            if (answer.statusCode() == 200) {
-                return OperatorAddress.parse(answer.body().strip());
-            }
-            throw unknownAddress(ADDRESS_SERVICE + " answered " + answer.statusCode(), null);
-        } catch (ExecutionException | TimeoutException e) {
-            throw unknownAddress(ADDRESS_SERVICE + " does not answer (" + e + ")", e);
-        } catch (IllegalArgumentException e) {
-            throw unknownAddress(ADDRESS_SERVICE + " did not return one", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw unknownAddress("interrupted", e);
-        }
-    }
-
-    private static EnvironmentUnusableException unknownAddress(String why, @Nullable Exception cause) {
-        return new EnvironmentUnusableException(
-                "Cannot determine this computer's public IP address: " + why + ".",
-                "Set it with --operator ADDRESS.",
-                cause);
     }
 }

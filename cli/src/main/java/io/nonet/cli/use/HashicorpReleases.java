@@ -3,12 +3,12 @@ package io.nonet.cli.use;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.client.Download;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.UnfinishedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -32,9 +31,6 @@ import java.util.zip.ZipFile;
  * @param site the address, without a slash at the end
  */
 public record HashicorpReleases(URI site) {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
-
     /** A version, but not one of the Enterprise edition, such as 1.14.3+ent. */
     private static final Pattern RELEASE = Pattern.compile("\\d{1,5}\\.\\d{1,5}\\.\\d{1,5}(-[0-9A-Za-z.-]+)?");
 
@@ -60,7 +56,7 @@ public record HashicorpReleases(URI site) {
                 UnfinishedFile part = UnfinishedFile.in(parent)) {
             String expected = checksum(folder.resolve(release + "_SHA256SUMS"), archive);
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            try (InputStream content = new DigestInputStream(open(folder.resolve(archive)), digest)) {
+            try (InputStream content = new DigestInputStream(Download.open(folder.resolve(archive)), digest)) {
                 Files.copy(content, zip.path(), StandardCopyOption.REPLACE_EXISTING);
             }
             String found = HexFormat.of().formatHex(digest.digest());
@@ -94,7 +90,7 @@ public record HashicorpReleases(URI site) {
      */
     public List<String> versions(String program) {
         URI index = URI.create(site + "/" + program + "/index.json");
-        try (InputStream content = open(index)) {
+        try (InputStream content = Download.open(index)) {
             return new ObjectMapper()
                     .readTree(content).path("versions").properties().stream()
                             .map(Map.Entry::getKey)
@@ -109,7 +105,7 @@ public record HashicorpReleases(URI site) {
     }
 
     private static String checksum(URI list, String archive) throws IOException {
-        try (InputStream content = open(list)) {
+        try (InputStream content = Download.open(list)) {
             return new String(content.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.endsWith(" " + archive))
@@ -117,12 +113,5 @@ public record HashicorpReleases(URI site) {
                     .findFirst()
                     .orElseThrow(() -> new IOException(list + " has no checksum for " + archive));
         }
-    }
-
-    private static InputStream open(URI file) throws IOException {
-        URLConnection connection = file.toURL().openConnection();
-        connection.setConnectTimeout(Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
-        connection.setReadTimeout(Math.toIntExact(READ_TIMEOUT.toMillis()));
-        return connection.getInputStream();
     }
 }

@@ -17,7 +17,7 @@ import io.nonet.scenarios.publishing.LoadBalancer.LoadBalancerType;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +27,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -38,7 +41,10 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer container) implements AutoCloseable {
     private static final int PORT = 8080;
-    private static final int POLL_TIMEOUT_MILLIS = 1000;
+    private static final OkHttpClient HTTP = new OkHttpClient.Builder()
+            .proxy(Proxy.NO_PROXY)
+            .callTimeout(Duration.ofSeconds(1))
+            .build();
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z0-9-]+)@");
     /** Consul's agent takes some 4 s to leave the cluster. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
@@ -63,13 +69,12 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
     }
 
     private boolean answers() throws IOException {
-        HttpURLConnection request = (HttpURLConnection) address().toURL().openConnection();
-        request.setConnectTimeout(POLL_TIMEOUT_MILLIS);
-        request.setReadTimeout(POLL_TIMEOUT_MILLIS);
-        try {
-            return request.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } finally {
-            request.disconnect();
+        Request request = new Request.Builder()
+                .url(address().toString())
+                .header("Connection", "close")
+                .build();
+        try (Response response = HTTP.newCall(request).execute()) {
+            return response.isSuccessful();
         }
     }
 

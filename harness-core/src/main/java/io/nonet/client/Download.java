@@ -1,0 +1,40 @@
+package io.nonet.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
+
+/** Reads a file from a web server outside the cluster, such as a release site. Follows redirects, and uses the JVM's proxy settings. */
+public final class Download {
+    private static final OkHttpClient HTTP = new OkHttpClient.Builder()
+            .connectTimeout(Duration.ofSeconds(5))
+            .readTimeout(Duration.ofSeconds(30))
+            // A redirect from HTTPS to HTTP would let others change a program together with its checksum.
+            .followSslRedirects(false)
+            .build();
+
+    private Download() {}
+
+    /**
+     * Opens a file; the caller closes it.
+     *
+     * @throws IOException if the server cannot be reached within 5 s, is silent for 30 s, or answers with an error
+     */
+    public static InputStream open(URI file) throws IOException {
+        HttpUrl url = HttpUrl.parse(file.toString());
+        if (url == null) {
+            throw new IOException(file + " is not a valid address");
+        }
+        Response response = HTTP.newCall(new Request.Builder().url(url).build()).execute();
+        if (!response.isSuccessful()) {
+            response.close();
+            throw new IOException(file + " answered " + response.code());
+        }
+        return response.body().byteStream();
+    }
+}
