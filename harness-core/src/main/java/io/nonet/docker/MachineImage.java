@@ -8,6 +8,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.UnfinishedFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
@@ -211,8 +212,10 @@ final class MachineImage {
         // Do not install missing packages on this host, unless the nonet command has set this variable.
         builder.environment().putIfAbsent("NONET_INSTALL", "no");
         Process process = builder.start();
-        // If this process is stopped, so is the script. Does nothing if the script has ended.
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy, "nonet-image-build"));
+        ShutdownHook hook = new ShutdownHook("stop the build of the machine image", process::destroy);
+        if (!hook.add()) {
+            process.destroy();
+        }
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = process.inputReader(UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
@@ -226,6 +229,7 @@ final class MachineImage {
             return lines;
         } finally {
             process.destroy();
+            hook.remove();
         }
     }
 

@@ -6,16 +6,14 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.model.HostConfig;
+import io.nonet.cluster.ShutdownHook;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A short-lived helper container without a network. It is removed when this is closed or the process ends. */
 final class TemporaryContainer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TemporaryContainer.class);
-
+    private final ShutdownHook hook = new ShutdownHook("remove a temporary container", this::close);
     private final DockerClient docker;
     private @Nullable String id;
 
@@ -30,13 +28,11 @@ final class TemporaryContainer implements AutoCloseable {
      */
     static TemporaryContainer create(DockerClient docker, String image, Consumer<CreateContainerCmd> settings) {
         TemporaryContainer container = new TemporaryContainer(docker);
-        // Does nothing if the container is already removed.
-        Thread removeAtExit = new Thread(container::close, "nonet-temporary-container");
-        removeAtExit.setUncaughtExceptionHandler(
-                (thread, failure) -> LOG.warn("A temporary container could not be removed", failure));
-        Runtime.getRuntime().addShutdownHook(removeAtExit);
         // If the process ends meanwhile, it waits and then removes the container.
         synchronized (container) {
+            if (!container.hook.add()) {
+                throw new IllegalStateException("The process is ending");
+            }
             try (CreateContainerCmd create = docker.createContainerCmd(image)) {
                 create.withHostConfig(HostConfig.newHostConfig().withNetworkMode("none"));
                 settings.accept(create);
@@ -68,5 +64,6 @@ final class TemporaryContainer implements AutoCloseable {
             ClusterResources.removeContainer(docker, id);
             id = null;
         }
+        hook.remove();
     }
 }

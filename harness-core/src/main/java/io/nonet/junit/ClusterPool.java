@@ -7,6 +7,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.SoleUse;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
@@ -53,7 +54,7 @@ final class ClusterPool implements AutoCloseable {
     private final Clock clock;
     private final Optional<AttachedCluster> attached;
     private final Map<Topology, SharedCluster> shared = new ConcurrentHashMap<>();
-    private final Thread stopAtShutdown = new Thread(this::stop, "nonet-remove-clusters");
+    private final ShutdownHook stopAtShutdown = new ShutdownHook("remove the clusters of the tests", this::stop);
 
     /** The names of the clusters that are still to be removed. */
     private final Set<String> toRemove = ConcurrentHashMap.newKeySet();
@@ -78,7 +79,7 @@ final class ClusterPool implements AutoCloseable {
         this.workingDirectory = workingDirectory;
         this.clock = clock;
         this.attached = attached.map(AttachedCluster::new);
-        Runtime.getRuntime().addShutdownHook(stopAtShutdown);
+        stopping = !stopAtShutdown.add();
     }
 
     /**
@@ -241,9 +242,7 @@ final class ClusterPool implements AutoCloseable {
     /** Removes all launched clusters that are not kept. */
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(stopAtShutdown);
-        } catch (IllegalStateException e) {
+        if (!stopAtShutdown.remove()) {
             // The process is being stopped, so the shutdown hook is already removing the clusters.
             return;
         }

@@ -1,5 +1,6 @@
 package io.nonet.cli.command;
 
+import io.nonet.cluster.ShutdownHook;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class InterruptHandler implements AutoCloseable {
     private final Consumer<InterruptHandler> cleanUp;
-    private final Thread hook = new Thread(this::interrupt, "nonet-interrupted");
+    private final ShutdownHook hook = new ShutdownHook("clean up after the interrupt", this::interrupt);
     private final ReentrantLock step = new ReentrantLock();
     private volatile boolean ending;
 
@@ -25,7 +26,7 @@ public final class InterruptHandler implements AutoCloseable {
      */
     public InterruptHandler(Consumer<InterruptHandler> cleanUp) {
         this.cleanUp = cleanUp;
-        unlessEnding(() -> Runtime.getRuntime().addShutdownHook(hook));
+        blockUnless(hook.add());
     }
 
     /** Cleans up, as after a signal. */
@@ -69,14 +70,12 @@ public final class InterruptHandler implements AutoCloseable {
     /** Stops handling signals, since the work is done. */
     @Override
     public void close() {
-        unlessEnding(() -> Runtime.getRuntime().removeShutdownHook(hook));
+        blockUnless(hook.remove());
     }
 
-    /** Adds or removes the hook; blocks if the JVM refuses because it is shutting down. */
-    private void unlessEnding(Runnable change) {
-        try {
-            change.run();
-        } catch (IllegalStateException e) {
+    /** The JVM refuses to change hooks once the process is ending. */
+    private void blockUnless(boolean hookChanged) {
+        if (!hookChanged) {
             ending = true;
             blockIfEnding();
         }
