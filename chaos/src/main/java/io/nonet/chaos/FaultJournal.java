@@ -18,7 +18,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,18 +66,8 @@ record FaultJournal(ClusterDirectory directory) {
     }
 
     void write(List<ActiveFault> faults) {
-        replace(directory.faults(), MAPPER.valueToTree(faults).toPrettyString());
-    }
-
-    /** Replaces a file atomically. */
-    private static void replace(Path file, String content) {
-        try {
-            Path next = file.resolveSibling(file.getFileName() + ClusterDirectory.NEXT);
-            OwnerOnly.write(next, content.getBytes(UTF_8));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw unusable("write", file, e);
-        }
+        directory.write(
+                directory.faults(), MAPPER.valueToTree(faults).toPrettyString().getBytes(UTF_8));
     }
 
     /** Adds to a fault how its effect was verified. */
@@ -104,7 +93,7 @@ record FaultJournal(ClusterDirectory directory) {
                 .max()
                 .orElse(0);
         int next = Math.max(lastNumber(file), highestActive) + 1;
-        replace(file, Integer.toString(next));
+        directory.write(file, Integer.toString(next).getBytes(UTF_8));
         return next;
     }
 

@@ -253,8 +253,8 @@ public record ClusterDirectory(Path path) {
         }
     }
 
-    /** Replaces a file atomically. The temporary file has a fixed name, so that {@link #delete} finds it if this process is killed. */
-    private void write(Path file, byte[] content) {
+    /** Replaces a file of this folder atomically. The temporary file has a fixed name, so that {@link #delete} finds it if this process is killed. */
+    public void write(Path file, byte[] content) {
         try {
             OwnerOnly.createFolders(path);
             OwnerOnly.write(next(file), content);
