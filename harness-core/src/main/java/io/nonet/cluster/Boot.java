@@ -13,11 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Waits until all agents of a new cluster answer. Their machines start them, a Nomad client as soon as its servers listen. */
+/**
+ * Waits until a new cluster is ready: until all its agents answer, see each other, and pass the checks of {@link Readiness}. The machines
+ * start the agents themselves, a Nomad client as soon as its servers listen.
+ */
 final class Boot {
     /** The pause between two checks, for each agent that is still silent: asking more often would slow down their start. */
     private static final Duration PAUSE_PER_AGENT = Duration.ofMillis(10);
@@ -40,12 +44,56 @@ final class Boot {
     }
 
     /**
-     * Returns once all agents have answered.
+     * Returns once the cluster is ready.
      *
-     * @throws NotReadyException if one does not answer in time
-     * @throws MachineException if one does not start with the user's own configuration
+     * @param extendable whether a slow host gets more time; not if the user chose the limit
+     * @throws NotReadyException if it is not ready in time
+     * @throws MachineException if an agent does not start with the user's own configuration
      */
-    void awaitAgents(Duration within) {
+    void awaitReady(Duration limit, boolean extendable) {
+        long start = System.nanoTime();
+        try {
+            awaitPhases(start, limit);
+        } catch (NotReadyException e) {
+            Duration extended = extendable ? onThisHost(limit) : limit;
+            if (extended.equals(limit)) {
+                throw e;
+            }
+            awaitPhases(start, extended);
+        }
+    }
+
+    private void awaitPhases(long start, Duration limit) {
+        long deadline = start + limit.toNanos();
+        try {
+            phase("agents", deadline, this::awaitAgents);
+            phase("gossip", deadline, cluster.readiness()::awaitGossip);
+            phase("ready", deadline, cluster.readiness()::await);
+        } catch (NotReadyException e) {
+            // Names the whole limit: each phase knows only the time that was left for it.
+            throw new NotReadyException(cluster.name(), limit, e.problems());
+        }
+    }
+
+    /** @param await gets the time that is left */
+    private void phase(String name, long deadline, Consumer<Duration> await) {
+        long start = cluster.timeline().nanos();
+        await.accept(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
+        cluster.timeline().record(new Observation.Phase(name, cluster.timeline().since(start)));
+    }
+
+    /** The limit for this host, whose speed a short command measures. */
+    private Duration onThisHost(Duration limit) {
+        try {
+            Machine machine = cluster.machines().get(0);
+            machine.exec(Duration.ofSeconds(10), List.of("true"));
+            return machine.hostSpeed().stretch(limit);
+        } catch (MachineException e) {
+            return limit;
+        }
+    }
+
+    private void awaitAgents(Duration within) {
         List<NodeSpec> nodes = cluster.topology().nodes();
         try {
             Awaitility.await("all agents answer")

@@ -82,7 +82,7 @@ public record ClusterLauncher(
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
             Cluster cluster = new Cluster(topology, recordPlace(timeline), machines, directory, timeline, onClose);
             try {
-                awaitReady(cluster);
+                new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
             } catch (NotReadyException | MachineException e) {
                 onFailure.failed(cluster, e);
                 throw e;
@@ -98,57 +98,6 @@ public record ClusterLauncher(
                 }
             }
             throw e;
-        }
-    }
-
-    /** Waits until the agents, which the machines start themselves, form a cluster. A slow host gets extra time. */
-    private void awaitReady(Cluster cluster) {
-        // One for both tries: it remembers which agents have answered, so that each is recorded only once.
-        Boot boot = new Boot(cluster);
-        try {
-            awaitReady(cluster, boot, limit);
-        } catch (NotReadyException e) {
-            Duration extra = extraTime(cluster);
-            if (extra.isZero()) {
-                throw e;
-            }
-            awaitReady(cluster, boot, extra);
-        }
-    }
-
-    private static void awaitReady(Cluster cluster, Boot boot, Duration within) {
-        long deadline = System.nanoTime() + within.toNanos();
-        try {
-            phase(cluster, "agents", () -> boot.awaitAgents(within));
-            phase(cluster, "gossip", () -> cluster.readiness().awaitGossip(timeLeft(deadline)));
-            phase(cluster, "ready", () -> cluster.readiness().await(timeLeft(deadline)));
-        } catch (NotReadyException e) {
-            // Names the whole limit: the later phases know only the time that was left for them.
-            throw new NotReadyException(cluster.name(), within, e.problems());
-        }
-    }
-
-    private static Duration timeLeft(long deadline) {
-        return Duration.ofNanos(Math.max(1, deadline - System.nanoTime()));
-    }
-
-    private static void phase(Cluster cluster, String name, Runnable work) {
-        long start = cluster.timeline().nanos();
-        work.run();
-        cluster.timeline().record(new Observation.Phase(name, cluster.timeline().since(start)));
-    }
-
-    /** The extra time for a slow host, measured by a short command; zero if the user chose the limit. */
-    private Duration extraTime(Cluster cluster) {
-        if (!limit.equals(DEFAULT_LIMIT)) {
-            return Duration.ZERO;
-        }
-        try {
-            Machine machine = cluster.machines().get(0);
-            machine.exec(Duration.ofSeconds(10), List.of("true"));
-            return machine.hostSpeed().stretch(limit).minus(limit);
-        } catch (MachineException e) {
-            return Duration.ZERO;
         }
     }
 

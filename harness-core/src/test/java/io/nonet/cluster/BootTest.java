@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -32,11 +33,31 @@ class BootTest {
         Boot boot = new Boot(StandingCluster.of(folder, Unreachable::new));
 
         assertThatExceptionOfType(NotReadyException.class)
-                .isThrownBy(() -> boot.awaitAgents(Duration.ofMillis(200)))
+                .isThrownBy(() -> boot.awaitReady(Duration.ofMillis(200), false))
                 .withMessageContaining("consul-0: an agent does not answer; the machine is up")
                 .withMessageContaining(
                         "no agent was ever reached, for example https://127.0.0.1:1; if the container engine runs"
                                 + " on another host, run Nonet on that host");
+    }
+
+    @Test
+    void aSlowHostGetsMoreTimeAndTheFailureNamesAllOfIt(@TempDir Path folder) {
+        Boot boot = new Boot(StandingCluster.of(folder, Unreachable::new));
+        long start = System.nanoTime();
+
+        assertThatExceptionOfType(NotReadyException.class)
+                .isThrownBy(() -> boot.awaitReady(Duration.ofMillis(500), true))
+                .withMessageContaining("is not ready after 2.0 s");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aLimitThatTheUserChoseIsNotExtended(@TempDir Path folder) {
+        Boot boot = new Boot(StandingCluster.of(folder, Unreachable::new));
+
+        assertThatExceptionOfType(NotReadyException.class)
+                .isThrownBy(() -> boot.awaitReady(Duration.ofSeconds(1), false))
+                .withMessageContaining("is not ready after 1.0 s");
     }
 
     @Test
@@ -91,8 +112,18 @@ class BootTest {
         }
     }
 
-    /** A machine whose ports are not open on this host. */
+    /** A machine whose ports are not open on this host, which is four times as slow as usual. */
     private record Unreachable(NodeSpec node) implements PartialMachine {
+        @Override
+        public ExecResult exec(Duration limit, List<String> command) {
+            return new ExecResult(0, "", "");
+        }
+
+        @Override
+        public HostSpeed hostSpeed() {
+            return new HostSpeed(Duration.ofMillis(400), Duration.ofMillis(100));
+        }
+
         @Override
         public URI consul() {
             return URI.create("https://127.0.0.1:1");
