@@ -21,15 +21,14 @@ public final class DropletPlace implements ClusterPlace {
         return new DigitalOcean(exchange, Pauses.real(), clock, workingDirectory.resolve(JOURNALS));
     }
 
+    /** The provisioner for the clusters of a working directory. It needs the token only once it calls the API. */
+    public static DropletProvisioner provisioner(Path workingDirectory, Map<String, String> environment, Clock clock) {
+        return DropletProvisioner.of(() -> account(workingDirectory, environment, clock), workingDirectory);
+    }
+
     @Override
     public Optional<Provisioner> holding(
             String cluster, Path workingDirectory, Map<String, String> environment, Clock clock) {
-        DropletProvisioner droplets =
-                DropletProvisioner.of(() -> account(workingDirectory, environment, clock), workingDirectory);
-        if (!droplets.has(cluster)) {
-            return Optional.empty();
-        }
-        droplets.requireCurrent(cluster, clock.instant());
-        return Optional.of(droplets);
+        return provisioner(workingDirectory, environment, clock).holding(cluster, clock.instant());
     }
 }

@@ -235,6 +235,16 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
         return state(cluster).exists();
     }
 
+    /**
+     * This provisioner if it {@linkplain #has has} the cluster; else empty.
+     *
+     * @throws EnvironmentUnusableException if the cluster has expired
+     */
+    public Optional<Provisioner> holding(String cluster, Instant now) {
+        requireCurrent(cluster, now);
+        return has(cluster) ? Optional.of(this) : Optional.empty();
+    }
+
     @Override
     public Optional<ProvisionedCluster> find(String cluster) {
         return state(cluster).read().map(this::toCluster);
@@ -364,8 +374,8 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
      */
     public void requireCurrent(String cluster, Instant now) {
         state(cluster).read().ifPresent(known -> {
-            Duration expiredFor = Duration.between(known.lease().expires(), now);
-            if (!expiredFor.isNegative()) {
+            if (known.lease().hasExpired(now)) {
+                Duration expiredFor = Duration.between(known.lease().expires(), now);
                 throw new EnvironmentUnusableException(
                         "Cluster " + cluster + " has expired: run " + known.run() + " ended " + expiredFor.toMinutes()
                                 + " min ago, but its droplets cost " + Quote.dollars(known.hourly())

@@ -47,8 +47,7 @@ public record CliContext(
                 workingDirectory,
                 environment,
                 engine,
-                DropletProvisioner.of(
-                        () -> DropletPlace.account(workingDirectory, environment, clock), workingDirectory));
+                DropletPlace.provisioner(workingDirectory, environment, clock));
     }
 
     public static CliContext ofThisProcess() {
@@ -81,11 +80,7 @@ public record CliContext(
      * @throws io.nonet.cluster.EnvironmentUnusableException if the cluster is on DigitalOcean and has expired
      */
     public Provisioner provisioner(String cluster) {
-        if (!isOnDigitalOcean(cluster)) {
-            return engine.get();
-        }
-        droplets.requireCurrent(cluster, clock.instant());
-        return droplets;
+        return droplets.holding(cluster, clock.instant()).orElseGet(engine);
     }
 
     /**
