@@ -1,14 +1,16 @@
 package io.nonet.chaos;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +32,19 @@ interface AgentFault extends NodeFault {
 
     /** A shell script that ends all leftovers on a machine. Prints a line for each, such as {@code consul had a failing disk}. */
     static String endLeftovers() {
-        return Arrays.stream(Fault.class.getAnnotation(JsonSubTypes.class).value())
-                .flatMap(type -> Stream.ofNullable(type.value().getAnnotation(Leftover.class)))
+        return Fault.Kind.types()
+                .flatMap(type -> Stream.ofNullable(type.getAnnotation(Leftover.class)))
                 .map(leftover -> leftover.end() + " && echo $agent " + leftover.problem())
                 .collect(Collectors.joining("\n", "for agent in consul nomad; do\n", "\ndone"));
+    }
+
+    /** Draws a node and one of its agents, and creates a fault for them. */
+    static Fault draw(SeededRandom random, Topology topology, BiFunction<String, Agent, Fault> constructor) {
+        NodeSpec node = random.oneOf(topology.nodes());
+        List<Agent> agents = Stream.of(Agent.values())
+                .filter(agent -> agent.runsOn(node.role()))
+                .toList();
+        return constructor.apply(node.name(), random.oneOf(agents));
     }
 
     Service service();

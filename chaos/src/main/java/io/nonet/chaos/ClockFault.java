@@ -3,6 +3,7 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 
 /**
@@ -18,6 +19,11 @@ public record ClockFault(String node, Duration offset) implements NodeFault {
     public ClockFault {
         requireNonNull(node, "node");
         requireNonNull(offset, "offset");
+    }
+
+    @SuppressWarnings("DoNotCallSuggester") // the list of faults needs it
+    static Fault draw(SeededRandom random, Topology topology) {
+        throw unsupported();
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
 import java.util.function.Predicate;
 
 /**
@@ -67,6 +68,10 @@ public record CpuStarvationFault(String node, Agent agent) implements AgentFault
         requireNonNull(agent, "agent");
     }
 
+    static Fault draw(SeededRandom random, Topology topology) {
+        return AgentFault.draw(random, topology, CpuStarvationFault::new);
+    }
+
     @Override
     public Service service() {
         return Service.of(agent);
@@ -106,7 +111,7 @@ public record CpuStarvationFault(String node, Agent agent) implements AgentFault
 
         @Override
         void inject() {
-            sh(FUNCTIONS + "starve " + agent.label());
+            change(FUNCTIONS + "starve " + agent.label());
         }
 
         @Override

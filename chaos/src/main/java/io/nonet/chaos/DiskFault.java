@@ -9,8 +9,10 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Disk writes of one server's database fail or hang.
@@ -60,7 +62,15 @@ public record DiskFault(String node, Service service, Failure failure) implement
         /** The disk is full: writes fail with ENOSPC. */
         FULL,
         /** Writes and syncs hang until the fault is healed, each for 1000 s at most. */
-        STALL
+        STALL;
+
+        /** Draws a server, because only servers write to their databases all the time. */
+        Fault draw(SeededRandom random, Topology topology) {
+            NodeSpec node =
+                    random.oneOf(Stream.concat(topology.consulServers().stream(), topology.nomadServers().stream())
+                            .toList());
+            return new DiskFault(node.name(), node.role().runsNomad() ? Service.NOMAD : Service.CONSUL, this);
+        }
     }
 
     @Override
@@ -124,7 +134,8 @@ public record DiskFault(String node, Service service, Failure failure) implement
         void inject() {
             // Wait for the file with the PID: healing needs it, and a fault that is healed at once must not start
             // afterwards.
-            sh("rm -f " + logFile + " " + pidFile + "; setsid /usr/local/lib/nonet/disk-fault " + service.label() + " "
+            change("rm -f " + logFile + " " + pidFile + "; setsid /usr/local/lib/nonet/disk-fault " + service.label()
+                    + " "
                     + failure.name().toLowerCase(Locale.ROOT) + " >/dev/null 2>&1 </dev/null &"
                     + " until [ -s " + pidFile + " ]; do sleep 0.01; done");
         }

@@ -1,33 +1,93 @@
 package io.nonet.chaos;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.annotation.JsonTypeIdResolver;
 import io.nonet.chaos.link.Way;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Topology;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes a fault; {@link Chaos#inject} injects it.
  *
- * <p>Each type of fault is one record with everything about it: its JSON form, what it affects, and how it is injected, proved and
- * healed. The list below has all types; {@code docs/extending.md} says how to add one.
+ * <p>Each type of fault is one record with everything about it: its JSON form, what it affects, how it is drawn at random, and how it is
+ * injected, proved and healed. {@link Kind} lists them; {@code docs/extending.md} says how to add one.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-@JsonSubTypes({
-    @JsonSubTypes.Type(NetworkFault.class),
-    @JsonSubTypes.Type(ProcessFault.class),
-    @JsonSubTypes.Type(DiskFault.class),
-    @JsonSubTypes.Type(MachineFault.class),
-    @JsonSubTypes.Type(ClockFault.class),
-    @JsonSubTypes.Type(OpenFilesFault.class),
-    @JsonSubTypes.Type(CpuStarvationFault.class)
-})
+@JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "type")
+@JsonTypeIdResolver(FaultTypeNames.class)
 public sealed interface Fault permits NetworkFault, NodeFault {
+    /**
+     * The list of faults. Each kind has its class, its default weight in random schedules, and the method that draws it.
+     *
+     * <p>Add new kinds at the end and with the weight 0, because order and weights determine the schedule of a seed. They are drawn only if
+     * a user sets their weight.
+     */
+    enum Kind {
+        PARTITION(NetworkFault.class, 5, NetworkFault::drawPartition),
+        LATENCY(NetworkFault.class, 2, NetworkFault::drawLatency),
+        LOSS(NetworkFault.class, 1, NetworkFault::drawLoss),
+        KILL(ProcessFault.class, 3, ProcessFault.Action.KILL::draw),
+        STOP(ProcessFault.class, 1, ProcessFault.Action.STOP::draw),
+        PAUSE(ProcessFault.class, 2, ProcessFault.Action.PAUSE::draw),
+        RESTART(ProcessFault.class, 1, ProcessFault.Action.RESTART::draw),
+        BANDWIDTH(NetworkFault.class, 1, NetworkFault::drawBandwidth),
+        DISK_FULL(DiskFault.class, 1, DiskFault.Failure.FULL::draw),
+        DISK_STALL(DiskFault.class, 1, DiskFault.Failure.STALL::draw),
+        MACHINE_DOWN(MachineFault.class, 2, MachineFault::draw),
+        CLOCK_SKEW(ClockFault.class, 0, ClockFault::draw),
+        TOO_MANY_OPEN_FILES(OpenFilesFault.class, 0, OpenFilesFault::draw),
+        CPU_STARVATION(CpuStarvationFault.class, 0, CpuStarvationFault::draw);
+
+        private final Class<? extends Fault> type;
+        private final int defaultWeight;
+
+        @SuppressWarnings("ImmutableEnumChecker") // a method without state
+        private final BiFunction<SeededRandom, Topology, Fault> draw;
+
+        Kind(Class<? extends Fault> type, int defaultWeight, BiFunction<SeededRandom, Topology, Fault> draw) {
+            this.type = type;
+            this.defaultWeight = defaultWeight;
+            this.draw = draw;
+        }
+
+        /** The kinds that random schedules may contain: all but the one that no cluster supports. */
+        public static List<Kind> supported() {
+            return Stream.of(values()).filter(kind -> kind != CLOCK_SKEW).toList();
+        }
+
+        /** All classes of faults. */
+        static Stream<Class<? extends Fault>> types() {
+            return Stream.of(values())
+                    .<Class<? extends Fault>>map(kind -> kind.type)
+                    .distinct();
+        }
+
+        /** The name, as in {@link Fault#kind()}. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        public int defaultWeight() {
+            return defaultWeight;
+        }
+
+        /**
+         * Draws a fault of this kind. Works for every topology.
+         *
+         * @throws UnsupportedFaultException if the kind is not {@linkplain #supported supported}
+         */
+        public Fault draw(SeededRandom random, Topology topology) {
+            return draw.apply(random, topology);
+        }
+    }
+
     /** The kind of fault, such as {@code partition} or {@code kill}. */
     String kind();
 

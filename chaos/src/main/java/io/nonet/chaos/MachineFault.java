@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.Service;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 
 /**
@@ -17,6 +18,10 @@ public record MachineFault(String node) implements NodeFault {
 
     public MachineFault {
         requireNonNull(node, "node");
+    }
+
+    static Fault draw(SeededRandom random, Topology topology) {
+        return new MachineFault(random.oneOf(topology.nodes()).name());
     }
 
     @Override

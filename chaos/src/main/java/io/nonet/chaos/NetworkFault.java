@@ -13,7 +13,9 @@ import io.nonet.chaos.link.Way;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -29,6 +31,9 @@ import java.util.function.Function;
  */
 @JsonTypeName("network")
 public record NetworkFault(LinkFault links) implements Fault {
+    private static final Scope TCP = new Scope(Scope.Protocols.TCP, Scope.Services.ALL);
+    private static final Scope UDP = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
+
     public NetworkFault {
         requireNonNull(links, "links");
     }
@@ -46,6 +51,55 @@ public record NetworkFault(LinkFault links) implements Fault {
     /** Applies an effect to a part of the traffic in these directions. */
     public static NetworkFault of(Partition partition, Scope scope, Effect effect) {
         return new NetworkFault(new LinkFault(partition, scope, effect));
+    }
+
+    /** Draws a fault that drops or refuses traffic: of one node, between two halves with or without a bridge, or to or from one node only. */
+    static Fault drawPartition(SeededRandom random, Topology topology) {
+        List<String> nodes = shuffledNodes(random, topology);
+        String first = nodes.get(0);
+        List<String> others = nodes.subList(1, nodes.size());
+        // A bridge needs three nodes.
+        Partition partition =
+                switch (random.between(1, nodes.size() < 3 ? 4 : 5)) {
+                    case 1 -> Partition.isolate(topology, first);
+                    case 2 -> Partition.halves(nodes);
+                    case 3 -> Partition.oneWay(List.of(first), others);
+                    case 4 -> Partition.oneWay(others, List.of(first));
+                    default -> Partition.bridge(nodes, first);
+                };
+        return random.oneOf(List.of(true, false)) ? drop(partition) : refuse(partition);
+    }
+
+    /** Draws a latency of TCP between two nodes, or between one node and all others. */
+    static Fault drawLatency(SeededRandom random, Topology topology) {
+        Partition partition = twoNodesOrOne(random, topology);
+        // Well above the jitter of an idle machine, and below the 1 s that agents wait for a gossip probe.
+        int latency = random.between(50, 400);
+        int jitter = random.between(0, latency / 2);
+        return of(partition, TCP, new Effect.Latency(Duration.ofMillis(latency), Duration.ofMillis(jitter)));
+    }
+
+    /** Draws a loss of datagrams between two nodes, or between one node and all others. */
+    static Fault drawLoss(SeededRandom random, Topology topology) {
+        Partition partition = twoNodesOrOne(random, topology);
+        return of(partition, UDP, new Effect.Loss(random.between(10, 90)));
+    }
+
+    /** Draws a limit of the bandwidth between two nodes. */
+    static Fault drawBandwidth(SeededRandom random, Topology topology) {
+        Partition partition = Partition.halves(shuffledNodes(random, topology).subList(0, 2));
+        return of(partition, TCP, new Effect.Bandwidth(random.between(10, 200)));
+    }
+
+    private static Partition twoNodesOrOne(SeededRandom random, Topology topology) {
+        List<String> nodes = shuffledNodes(random, topology);
+        return random.oneOf(List.of(true, false))
+                ? Partition.halves(nodes.subList(0, 2))
+                : Partition.isolate(topology, nodes.get(0));
+    }
+
+    private static List<String> shuffledNodes(SeededRandom random, Topology topology) {
+        return random.shuffled(topology.nodes().stream().map(NodeSpec::name).toList());
     }
 
     @Override

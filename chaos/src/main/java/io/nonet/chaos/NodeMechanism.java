@@ -78,6 +78,15 @@ abstract class NodeMechanism extends Mechanism {
         return machine.exec(COMMAND, List.of("sh", "-c", script));
     }
 
+    /**
+     * Runs a shell script that changes the node.
+     *
+     * @throws MachineException if the script fails; has its error output
+     */
+    final void change(String script) {
+        machine.run(COMMAND, "the fault's script fails", List.of("sh", "-c", script));
+    }
+
     /** Runs a shell script on the node and returns its output, without surrounding white space. */
     final String read(String script) {
         return sh(script).stdout().strip();

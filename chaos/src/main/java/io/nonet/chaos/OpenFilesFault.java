@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
 
 /**
  * An agent has no file descriptors left: it accepts no new connections and opens no files. Open connections and files stay open.
@@ -28,6 +29,10 @@ public record OpenFilesFault(String node, Agent agent) implements AgentFault {
     public OpenFilesFault {
         requireNonNull(node, "node");
         requireNonNull(agent, "agent");
+    }
+
+    static Fault draw(SeededRandom random, Topology topology) {
+        return AgentFault.draw(random, topology, OpenFilesFault::new);
     }
 
     @Override
@@ -66,7 +71,7 @@ public record OpenFilesFault(String node, Agent agent) implements AgentFault {
 
         @Override
         void inject() {
-            sh(FUNCTIONS + "use_up " + agent.label());
+            change(FUNCTIONS + "use_up " + agent.label());
         }
 
         @Override

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -28,7 +31,14 @@ public record ProcessFault(String node, Service service, Action action) implemen
         /** SIGSTOP: the process is frozen, and its connections stay open. */
         PAUSE,
         /** SIGTERM and an immediate start; there is nothing to heal. */
-        RESTART
+        RESTART;
+
+        Fault draw(SeededRandom random, Topology topology) {
+            NodeSpec node = random.oneOf(topology.nodes());
+            Service service =
+                    node.role().runsNomad() ? random.oneOf(List.of(Service.CONSUL, Service.NOMAD)) : Service.CONSUL;
+            return new ProcessFault(node.name(), service, this);
+        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.nonet.chaos;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -35,9 +34,9 @@ class ArchitectureTest {
                 .filter(type -> !type.isInterface())
                 .map(JavaClass::getName)
                 .toList();
-        assertThat(Fault.class.getAnnotation(JsonSubTypes.class).value())
+        assertThat(Fault.Kind.types())
                 .as("the list in Fault")
-                .extracting(type -> type.value().getName())
+                .extracting(Class::getName)
                 .containsExactlyInAnyOrderElementsOf(types);
     }
 

@@ -2,6 +2,7 @@ package io.nonet.chaos.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.schedule.Schedule.Entry;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -81,7 +82,7 @@ public record ScheduleGenerator(Topology topology, Duration total, Weights weigh
         for (int i = 0; i < MOST_DRAWS; i++) {
             Duration duration = Duration.ofMillis(random.between(LEAST_DURATION, MOST_DURATION));
             Duration lasts = duration.compareTo(left) < 0 ? duration : left;
-            Entry entry = new Entry(at, lasts, weights.draw(random).draw.apply(random, topology));
+            Entry entry = new Entry(at, lasts, weights.draw(random).draw(random, topology));
             if (overlaps.problem(entries, entry).isEmpty()) {
                 return Optional.of(entry);
             }

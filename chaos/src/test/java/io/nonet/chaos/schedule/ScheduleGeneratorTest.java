@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.schedule.Schedule.Entry;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -90,16 +92,16 @@ class ScheduleGeneratorTest {
     @Test
     void everyKindDrawsFaultsOfThatKind() {
         SeededRandom draw = new SeededRandom(1);
-        for (FaultKind kind : FaultKind.values()) {
-            assertThat(kind.draw.apply(draw, NINE).kind()).isEqualTo(kind.label());
+        for (Fault.Kind kind : Fault.Kind.supported()) {
+            assertThat(kind.draw(draw, NINE).kind()).isEqualTo(kind.label());
         }
     }
 
     @Test
     void everyKindCanBeSavedAndRead() {
         SeededRandom draw = new SeededRandom(1);
-        for (FaultKind kind : FaultKind.values()) {
-            Schedule schedule = schedule(entry(0, 1, kind.draw.apply(draw, NINE)));
+        for (Fault.Kind kind : Fault.Kind.supported()) {
+            Schedule schedule = schedule(entry(0, 1, kind.draw(draw, NINE)));
             assertThat(ScheduleFile.parse("x.json", ScheduleFile.text(schedule)))
                     .isEqualTo(schedule);
         }

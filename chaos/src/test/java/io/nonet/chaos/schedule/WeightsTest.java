@@ -3,6 +3,8 @@ package io.nonet.chaos.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.Fault.Kind;
+import io.nonet.chaos.SeededRandom;
 import io.nonet.chaos.UnsupportedFaultException;
 import io.nonet.topology.TopologyException;
 import java.util.EnumSet;
@@ -17,9 +19,21 @@ class WeightsTest {
     void parseAndToStringMatch() {
         Weights weights = Weights.parse("kill=3,partition=5");
 
-        assertThat(weights.byKind()).isEqualTo(Map.of(FaultKind.KILL, 3, FaultKind.PARTITION, 5));
+        assertThat(weights.all())
+                .containsExactly(new Weights.Weight(Kind.PARTITION, 5), new Weights.Weight(Kind.KILL, 3));
         assertThat(Weights.parse(weights.toString())).isEqualTo(weights);
         assertThat(Weights.parse(Weights.DEFAULT.toString())).isEqualTo(Weights.DEFAULT);
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void takesAndReturnsTheKindsOfTheEarlierList() {
+        for (FaultKind kind : FaultKind.values()) {
+            Weights weights = new Weights(Map.of(kind, 7));
+
+            assertThat(weights).isEqualTo(Weights.parse(kind.label() + "=7"));
+            assertThat(weights.byKind()).isEqualTo(Map.of(kind, 7));
+        }
     }
 
     @Test
@@ -30,7 +44,7 @@ class WeightsTest {
     /** Another kind would change the schedules of all seeds. */
     @Test
     void theDefaultHasTheKindsOfTheFirstRelease() {
-        assertThat(drawn(Weights.DEFAULT)).isEqualTo(EnumSet.range(FaultKind.PARTITION, FaultKind.MACHINE_DOWN));
+        assertThat(drawn(Weights.DEFAULT)).isEqualTo(EnumSet.range(Kind.PARTITION, Kind.MACHINE_DOWN));
     }
 
     @Test
@@ -42,7 +56,7 @@ class WeightsTest {
 
     @Test
     void neverDrawsAKindWithWeightZero() {
-        assertThat(drawn(Weights.parse("kill=0,loss=1,pause=1"))).containsExactly(FaultKind.LOSS, FaultKind.PAUSE);
+        assertThat(drawn(Weights.parse("kill=0,loss=1,pause=1"))).containsExactly(Kind.LOSS, Kind.PAUSE);
     }
 
     @Test
@@ -51,7 +65,7 @@ class WeightsTest {
         Weights weights = Weights.parse("kill=9,loss=1");
         int kills = 0;
         for (int i = 0; i < 1000; i++) {
-            kills += weights.draw(draw) == FaultKind.KILL ? 1 : 0;
+            kills += weights.draw(draw) == Kind.KILL ? 1 : 0;
         }
         assertThat(kills).isBetween(850, 950);
     }
@@ -77,9 +91,9 @@ class WeightsTest {
                 .hasMessageContaining("at least one weight above 0");
     }
 
-    private static Set<FaultKind> drawn(Weights weights) {
+    private static Set<Kind> drawn(Weights weights) {
         SeededRandom draw = new SeededRandom(1);
-        Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (int i = 0; i < 1000; i++) {
             kinds.add(weights.draw(draw));
         }

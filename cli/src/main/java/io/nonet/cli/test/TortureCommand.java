@@ -2,7 +2,7 @@ package io.nonet.cli.test;
 
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
-import io.nonet.chaos.schedule.FaultKind;
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.schedule.Overlaps;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
@@ -234,7 +234,7 @@ public final class TortureCommand extends ClusterCommand {
     static final class KindLabels implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Stream.of(FaultKind.values()).map(FaultKind::label).iterator();
+            return Fault.Kind.supported().stream().map(Fault.Kind::label).iterator();
         }
     }
 

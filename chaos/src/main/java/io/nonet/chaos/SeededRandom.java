@@ -1,4 +1,4 @@
-package io.nonet.chaos.schedule;
+package io.nonet.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,21 +9,21 @@ import java.util.SplittableRandom;
  * SplitMix64 (Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators, 2014). The JDK may change how it derives ranges
  * from them.
  */
-final class SeededRandom {
+public final class SeededRandom {
     private final SplittableRandom random;
 
-    SeededRandom(long seed) {
+    public SeededRandom(long seed) {
         random = new SplittableRandom(seed);
     }
 
     /** A whole number in this range, both ends included. */
-    int between(int least, int most) {
+    public int between(int least, int most) {
         // Some numbers are more likely, by at most one part in 2^32, because 2^64 is no multiple of the range.
         return least + (int) Math.floorMod(random.nextLong(), most - least + 1L);
     }
 
     /** One of these, all equally likely. */
-    <T> T oneOf(List<T> choices) {
+    public <T> T oneOf(List<T> choices) {
         return choices.get(between(0, choices.size() - 1));
     }
 
