@@ -24,6 +24,7 @@ public final class TestingMachine implements PartialMachine {
     private final Map<String, String> outputs = new ConcurrentHashMap<>();
     private final List<String> commands = new CopyOnWriteArrayList<>();
     private volatile boolean up = true;
+    private volatile Optional<String> error = Optional.empty();
     private volatile Duration commandDuration = Duration.ZERO;
     private volatile Optional<UnaryOperator<String>> program = Optional.empty();
 
@@ -47,6 +48,12 @@ public final class TestingMachine implements PartialMachine {
     /** Sets the output of commands that contain this part. Other commands print nothing. */
     TestingMachine prints(String part, String output) {
         outputs.put(part, output);
+        return this;
+    }
+
+    /** Makes all commands fail with this error output. */
+    TestingMachine fails(String newError) {
+        error = Optional.of(newError);
         return this;
     }
 
@@ -90,6 +97,9 @@ public final class TestingMachine implements PartialMachine {
             throw new MachineException(node.name(), "is off");
         }
         clockOffset.addAndGet(commandDuration.toNanos());
+        if (error.isPresent()) {
+            return new ExecResult(127, "", error.get());
+        }
         if (program.isPresent()) {
             return new ExecResult(0, program.get().apply(line), "");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,18 @@ class StoppedClusterIT {
         } finally {
             assertThat(nonet("down")).isEqualTo(ExitCode.OK);
         }
+    }
+
+    @Test
+    void downMentionsDigitalOceanIfItFindsNoClusterAndThereIsAToken() {
+        TestingTerminal terminal = TestingTerminal.plain();
+        Map<String, String> environment = Map.of(ApiAccess.TOKEN, "not-used");
+        CliContext context =
+                new CliContext(terminal.terminal(), Clock.systemUTC(), folder, environment, DockerProvisioner::connect);
+
+        assertThat(TestingNonet.run(context, "down", "--name", NAME + "-none")).isEqualTo(ExitCode.OK);
+
+        assertThat(terminal.said()).contains("add --on digitalocean");
     }
 
     /** Runs a command in this process, at a time when the cluster's certificates have expired. */

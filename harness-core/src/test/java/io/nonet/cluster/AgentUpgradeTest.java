@@ -119,6 +119,16 @@ class AgentUpgradeTest {
     }
 
     @Test
+    void completesAnUpgradeThatWasKilledBeforeTheRestart() {
+        Cluster cluster = cluster();
+        cluster.recordUpgrade(NODE, Agent.CONSUL, "1.15.4");
+
+        upgrade(cluster, "1.15.4");
+
+        assertThat(running).isEqualTo("1.15.4");
+    }
+
+    @Test
     void failsWithTheAgentsLogIfItDoesNotStart() {
         starts = false;
 

@@ -89,6 +89,27 @@ class OwnJobsIT {
         awaitHealthy(job, 1);
     }
 
+    /** Agents run with fewer threads and coarser timers. A task of the driver raw_exec would inherit both. */
+    @Test
+    void tasksKeepTheUsualThreadsAndTimers(Cluster cluster) {
+        RunningJob.run(cluster, job("""
+                count = 2
+                constraint { distinct_hosts = true }
+                task "main" {
+                  driver = "raw_exec"
+                  config {
+                    command = "/bin/sh"
+                    args    = ["-c", "echo threads=$GOMAXPROCS slack=$(cat /proc/self/timerslack_ns) >/run/inherited; exec sleep 100000"]
+                  }
+                }
+                """));
+        Machine client = cluster.machine("nomad-client-0");
+
+        await("the task's settings", HEALTHY).untilAsserted(() -> assertThat(
+                        client.exec(SOON, List.of("cat", "/run/inherited")).stdout())
+                .isEqualTo("threads= slack=50000\n"));
+    }
+
     /** The image exists only on this computer, and its tag is latest. */
     @Test
     void tasksOfTwoDriversShareABridgeNetwork(Cluster cluster) {

@@ -1,0 +1,29 @@
+package io.nonet.chaos;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeMechanismTest {
+    @Test
+    void anInjectionFailsWithTheErrorOfItsScript(@TempDir Path folder) {
+        TestingCluster testing = TestingCluster.in(folder);
+        testing.machine("consul-1").fails("sh: prlimit: not found");
+        Chaos chaos = Chaos.on(testing.cluster());
+
+        for (Fault fault : List.of(
+                new OpenFilesFault("consul-1", Agent.CONSUL),
+                new CpuStarvationFault("consul-1", Agent.CONSUL),
+                new DiskFault("consul-1", Service.CONSUL, DiskFault.Failure.FULL))) {
+            assertThatThrownBy(fault.mechanism(chaos)::inject)
+                    .isInstanceOf(MachineException.class)
+                    .hasMessageContainingAll("consul-1", "prlimit: not found");
+        }
+    }
+}
