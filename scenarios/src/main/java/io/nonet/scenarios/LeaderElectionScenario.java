@@ -11,7 +11,6 @@ import io.nonet.observe.Bound;
 import io.nonet.scenarios.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +74,8 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
             Map<String, String> acknowledged = new HashMap<>();
             try (var injection = inject(fault.kind() + " the leader's agent", fault)) {
                 Bound bound = raft.electionTime();
-                NodeSpec newLeader = raft.awaitNewLeader("wait until the other servers elect a leader", others, bound);
-                long elected = now();
-                measure("election-time", Duration.ofNanos(elected - injection.orderedAt()), bound);
-                // First, because it records the new leader, and the next step can take seconds.
-                raft.checkLaterTerm("the new leader has a later term", newLeader, term);
+                long elected = raft.awaitElection(
+                        "wait until the other servers elect a leader", others, term, injection, bound);
                 premise("the old leader no longer answers", injection::awaitEffect);
 
                 check("writes are acknowledged again", () -> traffic.awaitAcknowledged(elected, 1));

@@ -121,11 +121,7 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
             // Clients write to the old leader from the start of the fault, while it still believes that it leads.
             try (var cut = inject(description, fault.apply(leader));
                     var toOldLeader = writeToIsolated(List.of(leader))) {
-                NodeSpec newLeader = awaitNewLeader("wait until the majority elects a leader", others, election);
-                long elected = now();
-                measure("election-time", Duration.ofNanos(elected - cut.orderedAt()), election);
-                // First, because it records the new leader, and the next step can take seconds.
-                checkLaterTerm("the new leader has a later term", newLeader, term);
+                long elected = awaitElection("wait until the majority elects a leader", others, term, cut, election);
                 premise("the fault took effect", cut::awaitEffect);
                 checkNothingAcknowledged(List.of(leader), toOldLeader);
                 awaitWrites("by the majority", traffic, elected);
@@ -215,10 +211,20 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
                 () -> traffic.awaitAcknowledged(since, ENOUGH_WRITES));
     }
 
-    /** Waits for twice the bound, so that an election that took too long is measured, too. */
-    NodeSpec awaitNewLeader(String step, List<NodeSpec> others, Bound bound) {
-        return step(step, () -> await("a leader that " + listed(others) + " agree on", bound.twice())
+    /**
+     * Checks that these servers elect one of them in time, in a later term than the old leader's. Waits for twice the bound, so that an
+     * election that took too long is measured, too.
+     *
+     * @return when they agreed on the new leader, on the timeline
+     */
+    long awaitElection(String step, List<NodeSpec> others, long oldTerm, Injection fault, Bound bound) {
+        NodeSpec newLeader = step(step, () -> await("a leader that " + listed(others) + " agree on", bound.twice())
                 .until(() -> system.leader(others), others::contains));
+        long elected = now();
+        measure("election-time", Duration.ofNanos(elected - fault.orderedAt()), bound);
+        // At once, because it records the new leader, and the caller's next step can take seconds.
+        checkLaterTerm("the new leader has a later term", newLeader, oldTerm);
+        return elected;
     }
 
     NodeSpec awaitAgreedLeader(Bound bound) {
