@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
@@ -97,9 +96,8 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
         premise("each task runs once", await("each task once", SOON), () -> requireEachOnce(job));
         Allocation oldTask = job.runningOn(client).get(0);
         replacement.awaitHeartbeats(List.of(client));
-        try (var cut = inject(
-                "cut " + client.name() + " off from all other nodes",
-                NetworkFault.drop(Partition.isolate(cluster.topology(), client.name())))) {
+        try (var cut =
+                inject("cut " + client.name() + " off from all other nodes", NetworkFault.drop(isolate(client)))) {
             long lostAt = now();
             premise("the fault took effect", cut::awaitEffect);
             replacement.awaited(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
@@ -102,10 +101,7 @@ public record GossipScenario(Cluster cluster, Story story) implements ClusterSto
     }
 
     private NetworkFault block(Protocols protocol, NodeSpec node) {
-        return NetworkFault.of(
-                Partition.isolate(cluster.topology(), node.name()),
-                new Scope(protocol, Services.ALL),
-                new Effect.Drop());
+        return NetworkFault.of(isolate(node), new Scope(protocol, Services.ALL), new Effect.Drop());
     }
 
     /** Polls the member lists of all agents until gossip would have reported a dead member as failed. */

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
-import io.nonet.chaos.link.Partition;
 import io.nonet.client.RaftServer;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
@@ -67,7 +66,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
         NodeSpec otherVoter =
                 without(removed, without(leaderNow, system.servers())).get(0);
         List<NodeSpec> connected = List.of(leaderNow, removed);
-        try (var cut = inject("cut the only other voter off at once", isolate(otherVoter))) {
+        try (var cut = inject("cut the only other voter off at once", NetworkFault.drop(isolate(otherVoter)))) {
             premise("the fault took effect", cut::awaitEffect);
             premise("only one of the two connected servers has a vote", () -> assertThat(
                             names(system, leaderNow, RaftServer::voter))
@@ -88,7 +87,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
     private NodeSpec removeAndBringBack(RaftStory raft, NodeSpec leader, NodeSpec removed) {
         AgentSystem system = raft.system();
         Bound failureSeen = GossipSettings.failureSeen(system);
-        try (var cut = inject("cut a follower off from all other nodes", isolate(removed))) {
+        try (var cut = inject("cut a follower off from all other nodes", NetworkFault.drop(isolate(removed)))) {
             premise("the fault took effect", cut::awaitEffect);
             Duration limit = Duration.ofSeconds((long) failureSeen.limit()).plus(AUTOPILOT_INTERVAL);
             premise(
@@ -104,10 +103,6 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
                         names(system, system.leader(), server -> !server.voter()))
                 .containsExactly(removed.name()));
         return raft.leader();
-    }
-
-    private NetworkFault isolate(NodeSpec server) {
-        return NetworkFault.drop(Partition.isolate(cluster.topology(), server.name()));
     }
 
     /**

@@ -63,7 +63,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
     private void isolateLeader(RaftStory raft, Function<Partition, NetworkFault> effect) {
         raft.checkLeaderIsReplaced(
                 "cut the leader off from all other nodes",
-                leader -> effect.apply(Partition.isolate(cluster.topology(), leader.name())),
+                leader -> effect.apply(isolate(leader)),
                 raft.electionTime(),
                 leader -> {});
     }
@@ -74,9 +74,8 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec follower = without(leader, servers).get(0);
         List<NodeSpec> majority = without(follower, servers);
-        Partition isolated = Partition.isolate(cluster.topology(), follower.name());
         String description = "cut a follower off from all other nodes";
-        raft.writeDuring(majority, description, NetworkFault.drop(isolated), (cut, traffic) -> {
+        raft.writeDuring(majority, description, NetworkFault.drop(isolate(follower)), (cut, traffic) -> {
             premise("the fault took effect", cut::awaitEffect);
             raft.checkNothingAcknowledged(List.of(follower));
             raft.awaitWrites("during the fault", traffic, now());

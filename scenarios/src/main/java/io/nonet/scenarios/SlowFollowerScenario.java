@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
-import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Scope.Protocols;
 import io.nonet.chaos.link.Scope.Services;
@@ -62,9 +61,7 @@ public record SlowFollowerScenario(Cluster cluster, Story story) implements Clus
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec slow = without(leader, servers).get(0);
         NetworkFault fault = NetworkFault.of(
-                Partition.isolate(cluster.topology(), slow.name()),
-                new Scope(Protocols.TCP, Services.ALL),
-                new Effect.Latency(LATENCY, Duration.ZERO));
+                isolate(slow), new Scope(Protocols.TCP, Services.ALL), new Effect.Latency(LATENCY, Duration.ZERO));
         String description = "delay all TCP traffic of a follower by " + LATENCY.toMillis() + " ms";
         raft.writeDuring(without(slow, servers), description, fault, (delay, traffic) -> {
             premise("the delay took effect", delay::awaitEffect);

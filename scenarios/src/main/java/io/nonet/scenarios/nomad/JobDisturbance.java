@@ -146,7 +146,7 @@ public enum JobDisturbance {
     }
 
     private static Fault isolate(JobTrial trial, NodeSpec node) {
-        return NetworkFault.drop(Partition.isolate(trial.cluster().topology(), node.name()));
+        return NetworkFault.drop(trial.isolate(node));
     }
 
     private static Fault kill(NodeSpec node, Service service) {
@@ -199,8 +199,7 @@ public enum JobDisturbance {
     }
 
     private static void loseDatagrams(JobTrial trial) {
-        Partition links = Partition.isolate(
-                trial.cluster().topology(), trial.busiestClient().name());
+        Partition links = trial.isolate(trial.busiestClient());
         Scope datagrams = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
         trial.withFault(NetworkFault.of(links, datagrams, new Effect.Loss(LOSS_PERCENT)), trial::letClientsAsk);
     }

@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
@@ -76,6 +77,11 @@ public interface ClusterStory {
 
     default Injection inject(String description, Fault fault) {
         return step(description, () -> Chaos.on(cluster()).inject(fault));
+    }
+
+    /** The links between a node and all others, for a network fault. */
+    default Partition isolate(NodeSpec node) {
+        return Partition.isolate(cluster().topology(), node.name());
     }
 
     /** Finds the leader that all servers of a system agree on, as a step. */
