@@ -128,7 +128,7 @@ public record ConsulLocksScenario(Cluster cluster, Story story) implements Clust
     }
 
     private Contender contender(NodeSpec node, SessionSpec spec) {
-        return new Contender(cluster, node, session(node, spec), new AtomicInteger());
+        return new Contender(cluster.consul(node).kv(), node, session(node, spec), new AtomicInteger());
     }
 
     private String session(NodeSpec node, SessionSpec spec) {
@@ -140,9 +140,9 @@ public record ConsulLocksScenario(Cluster cluster, Story story) implements Clust
     }
 
     /** A client that takes the lock through the agent of its node. */
-    private record Contender(Cluster cluster, NodeSpec node, String session, AtomicInteger turns) {
+    private record Contender(KeyValues kv, NodeSpec node, String session, AtomicInteger turns) {
         boolean acquire() {
-            boolean acquired = cluster.consul(node).kv().acquire(LOCK, node.name(), session);
+            boolean acquired = kv.acquire(LOCK, node.name(), session);
             if (acquired) {
                 turns.incrementAndGet();
             }
@@ -150,14 +150,13 @@ public record ConsulLocksScenario(Cluster cluster, Story story) implements Clust
         }
 
         void requireHeld() {
-            KeyValue entry = cluster.consul(node).kv().get(LOCK).orElseThrow();
+            KeyValue entry = kv.get(LOCK).orElseThrow();
             assertThat(entry.session()).as("who holds the lock").isEqualTo(session);
             assertThat(entry.text()).as("what the holder wrote").isEqualTo(node.name());
         }
 
         void release() {
-            assertThat(cluster.consul(node).kv().release(LOCK, node.name(), session))
-                    .isTrue();
+            assertThat(kv.release(LOCK, node.name(), session)).isTrue();
         }
     }
 }

@@ -60,7 +60,7 @@ public record ArtifactsScenario(Cluster cluster, Story story) implements Cluster
     /** Why the download failed. From Nomad 1.5 on the event no longer says why, only the client's log does. */
     private String reason(Task task) {
         Allocation allocation = task.allocation();
-        String log = cluster.machine(cluster.topology().node(allocation.nodeName()))
+        String log = cluster.machine(allocation.nodeName())
                 .log(Service.NOMAD, LINES)
                 .lines()
                 .filter(line -> line.contains(allocation.id()))

@@ -56,12 +56,13 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
     @Test
     @DisplayName("constraints are binding, affinities are preferences")
     void constraintsAreConditionsAndAffinitiesArePreferences() {
+        NodeSpec preferred = clients().get(2);
         // Nomad prefers clients that already have work, so only the affinity makes it choose the empty one.
-        step("give work to all clients but " + clients().get(2).name(), () -> {
-            setEligible(clients().get(2), false);
+        step("give work to all clients but " + preferred.name(), () -> {
+            setEligible(preferred, false);
             RunningJob other = RunningJob.run(cluster, shipped("spread").withCount(2));
             awaitNodes(other, clients().subList(0, 2), SOON);
-            setEligible(clients().get(2), true);
+            setEligible(preferred, true);
         });
         RunningJob pinned = step(
                 "run a job with a constraint and an affinity",
@@ -72,11 +73,11 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
         check("the group with the constraint runs on the only client that meets it", () -> assertThat(
                         allocation(pinned, "must").nodeName())
                 .isEqualTo(clients().get(1).name()));
-        check("the group with the affinity runs on the preferred client", () -> assertThat(
-                        allocation(pinned, "would").nodeName())
-                .isEqualTo(clients().get(2).name()));
+        check(
+                "the group with the affinity runs on the preferred client",
+                () -> assertThat(allocation(pinned, "would").nodeName()).isEqualTo(preferred.name()));
 
-        step("make the preferred client ineligible", () -> setEligible(clients().get(2), false));
+        step("make the preferred client ineligible", () -> setEligible(preferred, false));
         step("stop the allocation there", () -> cluster.nomad()
                 .allocations()
                 .stop(allocation(pinned, "would").id()));
@@ -86,7 +87,7 @@ public record PlacementScenario(Cluster cluster, Story story) implements Cluster
                 () -> assertThat(allocation(pinned, "would").nodeName())
                         .isEqualTo(clients().get(0).name()));
 
-        step("make all clients eligible", () -> setEligible(clients().get(2), true));
+        step("make all clients eligible", () -> setEligible(preferred, true));
         JobPlan plan = cluster.nomad().jobs().plan(pinned.spec().with(job -> job.withObject("/TaskGroups/0")
                 .put("Count", 2)));
         check("a plan reports that a second constrained allocation has no place", () -> assertThat(plan.failedGroups())

@@ -169,7 +169,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
     private static void requireDrivers(Cluster cluster, JobFile file, JobSpec spec) {
         List<NodeStub> clients = cluster.nomad().nodes().list();
         for (JsonNode task : JobParts.tasks(spec)) {
-            String driver = task.path("Driver").asText("");
+            String driver = text(task, "Driver");
             if (!driver.isEmpty() && clients.stream().noneMatch(client -> client.hasHealthyDriver(driver))) {
                 Set<String> known = clients.stream()
                         .flatMap(client -> client.drivers().keySet().stream().filter(client::hasHealthyDriver))
@@ -272,7 +272,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
     private static void useCopies(ObjectNode job, Map<String, String> copies) {
         for (JsonNode group : job.path("TaskGroups")) {
             for (JsonNode task : group.path("Tasks")) {
-                String copy = copies.get(task.path("Config").path("image").asText(""));
+                String copy = copies.get(text(task.path("Config"), "image"));
                 if (copy != null && text(task, "Driver").equals("docker")) {
                     ((ObjectNode) task.path("Config")).put("image", copy).put("force_pull", false);
                 }
