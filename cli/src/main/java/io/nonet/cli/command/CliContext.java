@@ -75,12 +75,12 @@ public record CliContext(
     }
 
     /**
-     * The provider of a cluster: DigitalOcean if it was launched there from this working directory, else Docker.
+     * A launcher for the provider of a cluster: DigitalOcean if it was launched there from this working directory, else Docker.
      *
      * @throws io.nonet.cluster.EnvironmentUnusableException if the cluster is on DigitalOcean and has expired
      */
-    public Provisioner provisioner(String cluster) {
-        return droplets.holding(cluster, clock.instant()).orElseGet(engine);
+    public ClusterLauncher launcherOf(String cluster) {
+        return launcher(droplets.holding(cluster, clock.instant()).orElseGet(engine));
     }
 
     /**
@@ -89,7 +89,7 @@ public record CliContext(
      * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, or if its topology is unknown
      */
     public Cluster open(String cluster) {
-        ClusterLauncher launcher = launcher(provisioner(cluster));
+        ClusterLauncher launcher = launcherOf(cluster);
         return launcher.open(launcher.find(cluster), Timeline.start(clock));
     }
 
@@ -98,8 +98,13 @@ public record CliContext(
      *
      * @throws EnvironmentUnusableException if there is none, it is incomplete, or its certificates have expired
      */
+    public Cluster attach(String cluster) {
+        return attach(cluster, Timeline.start(clock));
+    }
+
+    /** Like {@link #attach(String)}; the cluster records to this timeline. */
     public Cluster attach(String cluster, Timeline timeline) {
-        ClusterLauncher launcher = launcher(provisioner(cluster));
+        ClusterLauncher launcher = launcherOf(cluster);
         Instant now = clock.instant();
         ProvisionedCluster found = launcher.find(cluster);
         found.lease().filter(lease -> lease.hasExpired(now)).ifPresent(lease -> {

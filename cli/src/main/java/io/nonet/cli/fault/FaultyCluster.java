@@ -14,7 +14,6 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.observe.Observation.LogLine;
-import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -66,10 +65,9 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
      * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, or if it is incomplete
      */
     public static FaultyCluster find(CliContext context, String name) {
-        Timeline timeline = Timeline.start(context.clock());
-        Cluster cluster = context.attach(name, timeline);
+        Cluster cluster = context.attach(name);
         // A wait for readiness logs what it still waits for, once it has lasted a second.
-        timeline.addListener(seen -> {
+        cluster.timeline().addListener(seen -> {
             if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
                 context.terminal().say("  " + line.text());
             }

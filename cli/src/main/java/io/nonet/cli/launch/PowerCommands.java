@@ -66,7 +66,7 @@ public final class PowerCommands {
         @Override
         public Integer call() {
             String name = name();
-            ClusterLauncher launcher = context.launcher(context.provisioner(name));
+            ClusterLauncher launcher = context.launcherOf(name);
             ProvisionedCluster found = launcher.find(name);
             Instant now = context.clock().instant();
             Optional<Instant> expired =

@@ -10,7 +10,6 @@ import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.SoleUse;
 import io.nonet.cluster.VersionCheck;
-import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
@@ -68,7 +67,7 @@ public final class UpgradeCommand extends ClusterCommand {
     @Override
     public Integer call() {
         Map<Agent, String> versions = versions();
-        Cluster cluster = context.attach(name(), Timeline.start(context.clock()));
+        Cluster cluster = context.attach(name());
         cluster.place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
         Topology after = upgraded(before, chosenNodes(before), versions);

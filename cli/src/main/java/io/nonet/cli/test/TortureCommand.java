@@ -22,7 +22,6 @@ import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.SoleUse;
-import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -254,7 +253,7 @@ public final class TortureCommand extends ClusterCommand {
      * @throws EnvironmentUnusableException if another process tests the cluster, or if faults are active already
      */
     private int torture(String name, Schedule schedule) {
-        Cluster cluster = context.attach(name, Timeline.start(context.clock()));
+        Cluster cluster = context.attach(name);
         SoleUse use = SoleUse.begin(cluster.directory());
         try {
             // Earlier problems would be blamed on the schedule, and earlier faults would be healed at the end.

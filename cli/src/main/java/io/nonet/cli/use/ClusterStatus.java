@@ -72,7 +72,7 @@ public record ClusterStatus(
 
     /** Checks a cluster. Throws an {@link EnvironmentUnusableException} if there is none, or if its topology is unknown. */
     public static ClusterStatus of(CliContext context, String name) {
-        ClusterLauncher launcher = context.launcher(context.provisioner(name));
+        ClusterLauncher launcher = context.launcherOf(name);
         ProvisionedCluster found = launcher.find(name);
         Cluster cluster = launcher.open(found, Timeline.start(context.clock()));
         List<String> problems = new ArrayList<>();
