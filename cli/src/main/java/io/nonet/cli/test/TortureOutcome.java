@@ -14,11 +14,10 @@ import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
 import io.nonet.observe.Verdict;
-import java.time.Duration;
+import io.nonet.reports.model.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -141,8 +140,8 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
         Table table = new Table("AT", "LASTS", "KIND", "TARGETS", "EFFECT");
         for (Schedule.Entry entry : schedule.entries()) {
             table.row(
-                    offset(entry.at()),
-                    offset(entry.lasts()),
+                    Words.seconds(entry.at().toNanos()),
+                    Words.seconds(entry.lasts().toNanos()),
                     entry.fault().kind(),
                     String.join(", ", entry.fault().targets()),
                     entry.fault().deed());
@@ -162,11 +161,8 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
                     case HEALED -> "healed: " + event.words();
                     case NOT_HEALED -> "RECOVERY NOT CONFIRMED: " + event.words();
                 };
-        return "%9s  %-4s %s".formatted(offset(event.at()), event.id().orElse("-"), what);
-    }
-
-    static String offset(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+        return "%9s  %-4s %s"
+                .formatted(Words.seconds(event.at().toNanos()), event.id().orElse("-"), what);
     }
 
     /** The description of a fault; for a network fault also its effect. */

@@ -31,6 +31,7 @@ import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.reports.model.Words;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -208,7 +209,7 @@ final class TortureRunner implements AutoCloseable {
         handler.blockIfEnding();
         timeline.record(Step.finished(step, timeline.since(start)));
         result.leftovers().forEach(left -> terminal.print("NOT HEALED: " + left));
-        String after = " after " + TortureOutcome.offset(result.recovery());
+        String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
                 "the cluster is ready again within " + FaultyCluster.RECOVERY_LIMIT.toSeconds() + " s",
                 result.unready().isEmpty(),
