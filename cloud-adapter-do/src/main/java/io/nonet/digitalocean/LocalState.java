@@ -26,7 +26,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +47,7 @@ record LocalState(Path path) {
     private static final String CLUSTER = "droplets.json";
     private static final String KEY = "ssh-key";
     private static final String HOST_KEYS = "known_hosts";
+    private static final String PART = ".part";
 
     static LocalState of(Path workingDirectory, String cluster) {
         return new LocalState(ClusterDirectory.of(workingDirectory, cluster).path());
@@ -149,9 +149,7 @@ record LocalState(Path path) {
     void write(DropletCluster cluster) {
         try {
             OwnerOnly.createFolders(path);
-            Path part = path.resolve(CLUSTER + ".part");
-            OwnerOnly.write(part, cluster.json().getBytes(UTF_8));
-            Files.move(part, path.resolve(CLUSTER), StandardCopyOption.ATOMIC_MOVE);
+            OwnerOnly.replace(path.resolve(CLUSTER), PART, cluster.json().getBytes(UTF_8));
         } catch (IOException e) {
             throw unwritable(e);
         }
@@ -188,7 +186,7 @@ record LocalState(Path path) {
             for (String suffix : SshAccess.HOST_KEYS_SUFFIXES) {
                 Files.deleteIfExists(path.resolve(HOST_KEYS + suffix));
             }
-            for (String file : List.of(KEY, HOST_KEYS, CLUSTER + ".part", CLUSTER)) {
+            for (String file : List.of(KEY, HOST_KEYS, CLUSTER + PART, CLUSTER)) {
                 Files.deleteIfExists(path.resolve(file));
             }
             deleteTunnelFolder();

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -110,10 +109,6 @@ public record ClusterDirectory(Path path) {
     /** The file with the versions of the nodes; exists only after an upgrade. */
     private Path versions() {
         return path.resolve("versions.json");
-    }
-
-    private static Path next(Path file) {
-        return Path.of(file + NEXT);
     }
 
     /** Records the versions that the nodes run after an upgrade, for other processes. */
@@ -222,7 +217,7 @@ public record ClusterDirectory(Path path) {
         try {
             for (Path file : files) {
                 Files.deleteIfExists(file);
-                Files.deleteIfExists(next(file));
+                Files.deleteIfExists(Path.of(file + NEXT));
             }
         } catch (IOException e) {
             throw unremovable(e);
@@ -257,8 +252,7 @@ public record ClusterDirectory(Path path) {
     public void write(Path file, byte[] content) {
         try {
             OwnerOnly.createFolders(path);
-            OwnerOnly.write(next(file), content);
-            Files.move(next(file), file, StandardCopyOption.ATOMIC_MOVE);
+            OwnerOnly.replace(file, NEXT, content);
         } catch (IOException e) {
             throw unwritable(file, e);
         }

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -37,6 +38,17 @@ public final class OwnerOnly {
             createFile(file);
         }
         Files.write(file, content);
+    }
+
+    /**
+     * Replaces a file atomically, by way of a temporary file beside it.
+     *
+     * @param suffix what the name of the temporary file adds to the file's name
+     */
+    public static void replace(Path file, String suffix, byte[] content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + suffix);
+        write(temporary, content);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Opens a lock file; creates it if it does not exist. */

@@ -11,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.List;
@@ -200,9 +199,7 @@ public final class SshAccess implements AutoCloseable {
             StringBuilder text = new StringBuilder();
             known.forEach(
                     (name, key) -> text.append(name).append(' ').append(key).append('\n'));
-            Path part = file.resolveSibling(file.getFileName() + PART);
-            OwnerOnly.write(part, text.toString().getBytes(US_ASCII));
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            OwnerOnly.replace(file, PART, text.toString().getBytes(US_ASCII));
         }
 
         /** The name of a host in OpenSSH's {@code known_hosts} format. */
