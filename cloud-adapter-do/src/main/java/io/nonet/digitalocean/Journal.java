@@ -58,7 +58,7 @@ record Journal(Path folder, Clock clock) {
         } catch (DirectoryNotEmptyException e) {
             // Other runs have their files there.
         } catch (IOException e) {
-            throw new EnvironmentUnusableException("Cannot remove " + file(run) + ": " + e, "Remove it by hand.", e);
+            throw EnvironmentUnusableException.unremovable(file(run), e);
         }
     }
 

@@ -129,7 +129,7 @@ record LocalState(Path path) {
                     "Choose another with --name, or wait for it: nonet status --name " + name() + ".",
                     e);
         } catch (IOException e) {
-            throw unwritable(e);
+            throw EnvironmentUnusableException.unwritable("write in " + path, e);
         }
     }
 
@@ -151,13 +151,8 @@ record LocalState(Path path) {
             OwnerOnly.createFolders(path);
             OwnerOnly.replace(path.resolve(CLUSTER), PART, cluster.json().getBytes(UTF_8));
         } catch (IOException e) {
-            throw unwritable(e);
+            throw EnvironmentUnusableException.unwritable("write in " + path, e);
         }
-    }
-
-    private EnvironmentUnusableException unwritable(IOException cause) {
-        return new EnvironmentUnusableException(
-                "Cannot write in " + path + ": " + cause, "Check the free disk space and who owns the folder.", cause);
     }
 
     /**
@@ -191,7 +186,7 @@ record LocalState(Path path) {
             }
             deleteTunnelFolder();
         } catch (IOException e) {
-            throw new EnvironmentUnusableException("Cannot remove " + path + ": " + e, "Remove it by hand.", e);
+            throw EnvironmentUnusableException.unremovable(path, e);
         }
         new ClusterDirectory(path).deleteIfEmpty();
     }

@@ -175,7 +175,7 @@ public record ClusterDirectory(Path path) {
                 Files.setLastModifiedTime(versions(), certificatesWritten());
             }
         } catch (IOException e) {
-            throw unwritable(versions(), e);
+            throw EnvironmentUnusableException.unwritable("write " + versions(), e);
         }
     }
 
@@ -220,7 +220,7 @@ public record ClusterDirectory(Path path) {
                 Files.deleteIfExists(Path.of(file + NEXT));
             }
         } catch (IOException e) {
-            throw unremovable(e);
+            throw EnvironmentUnusableException.unremovable(path, e);
         }
         deleteIfEmpty();
     }
@@ -233,12 +233,8 @@ public record ClusterDirectory(Path path) {
                 deleteIfEmpty(parent);
             }
         } catch (IOException e) {
-            throw unremovable(e);
+            throw EnvironmentUnusableException.unremovable(path, e);
         }
-    }
-
-    private EnvironmentUnusableException unremovable(IOException cause) {
-        return new EnvironmentUnusableException("Cannot remove " + path + ": " + cause, "Remove it by hand.", cause);
     }
 
     private static void deleteIfEmpty(Path folder) throws IOException {
@@ -254,12 +250,7 @@ public record ClusterDirectory(Path path) {
             OwnerOnly.createFolders(path);
             OwnerOnly.replace(file, NEXT, content);
         } catch (IOException e) {
-            throw unwritable(file, e);
+            throw EnvironmentUnusableException.unwritable("write " + file, e);
         }
-    }
-
-    private static EnvironmentUnusableException unwritable(Path file, IOException cause) {
-        return new EnvironmentUnusableException(
-                "Cannot write " + file + ": " + cause, "Check the free disk space and who owns the folder.", cause);
     }
 }

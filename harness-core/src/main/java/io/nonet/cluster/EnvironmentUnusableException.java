@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,21 @@ public final class EnvironmentUnusableException extends RuntimeException impleme
         super(requireNonNull(problem) + "\n  What to do: " + requireNonNull(remedy), cause);
         this.problem = problem;
         this.remedy = remedy;
+    }
+
+    /**
+     * Says that a file cannot be created or written.
+     *
+     * @param action what failed, as it follows "Cannot", such as {@code write ca.pem}
+     */
+    public static EnvironmentUnusableException unwritable(String action, IOException cause) {
+        return new EnvironmentUnusableException(
+                "Cannot " + action + ": " + cause, "Check the free disk space and who owns the folder.", cause);
+    }
+
+    /** Says that a file or folder cannot be removed. */
+    public static EnvironmentUnusableException unremovable(Path path, IOException cause) {
+        return new EnvironmentUnusableException("Cannot remove " + path + ": " + cause, "Remove it by hand.", cause);
     }
 
     @Override

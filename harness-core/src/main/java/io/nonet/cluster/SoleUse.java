@@ -47,8 +47,7 @@ public final class SoleUse implements AutoCloseable {
             throw inUse(directory, Files.readString(file).strip());
         } catch (IOException e) {
             LOCKED.remove(file);
-            throw new EnvironmentUnusableException(
-                    "Cannot lock " + file + ": " + e, "Check the free disk space and who owns the folder.", e);
+            throw EnvironmentUnusableException.unwritable("lock " + file, e);
         }
     }
 

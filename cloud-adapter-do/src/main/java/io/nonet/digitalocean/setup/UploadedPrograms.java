@@ -94,10 +94,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
     }
 
     private static EnvironmentUnusableException unusable(Path archive, IOException cause) {
-        return new EnvironmentUnusableException(
-                "Cannot write the programs for the machines to " + archive + ": " + cause,
-                "Check the free disk space and who owns the folder.",
-                cause);
+        return EnvironmentUnusableException.unwritable("write the programs for the machines to " + archive, cause);
     }
 
     /** The machine images on this computer. */
