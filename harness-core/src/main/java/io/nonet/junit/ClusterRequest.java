@@ -125,13 +125,11 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
 
     /** A test that needs the default version accepts any other. */
     private boolean acceptsVersions(Agent agent, Topology found) {
-        return topology.nodes().stream()
-                .filter(node -> agent.runsOn(node.role()))
-                .allMatch(node -> {
-                    String needed = topology.versions(node).of(agent);
-                    return needed.equals(Versions.DEFAULT.of(agent))
-                            || needed.equals(found.versions(node).of(agent));
-                });
+        return topology.nodes(agent).stream().allMatch(node -> {
+            String needed = topology.versions(node).of(agent);
+            return needed.equals(Versions.DEFAULT.of(agent))
+                    || needed.equals(found.versions(node).of(agent));
+        });
     }
 
     private static void compare(List<String> differences, String what, Object expected, Object found) {

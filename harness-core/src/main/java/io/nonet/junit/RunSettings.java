@@ -120,8 +120,7 @@ record RunSettings(
         List<String> versions = value.isEmpty() ? List.of() : List.of(value.split(",", -1));
         try {
             // The format is the same for both agents.
-            versions.forEach(
-                    version -> Versions.DEFAULT.with(Agent.NOMAD, version.substring(version.indexOf('=') + 1)));
+            versions.forEach(version -> Topology.builder().version(Agent.NOMAD, version));
             return versions;
         } catch (TopologyException e) {
             throw new IllegalArgumentException(

@@ -77,8 +77,7 @@ public record ScenarioDescription(
     static void requireVersions(Scenario scenario, Topology cluster) {
         for (Agent agent : Agent.values()) {
             VersionRange range = versions(scenario, agent);
-            cluster.nodes().stream()
-                    .filter(node -> agent.runsOn(node.role()))
+            cluster.nodes(agent).stream()
                     .map(node -> cluster.versions(node).of(agent))
                     .filter(version -> !range.contains(version))
                     .findFirst()
