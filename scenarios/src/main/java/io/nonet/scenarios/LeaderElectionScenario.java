@@ -74,8 +74,7 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
             Map<String, String> acknowledged = new HashMap<>();
             try (var injection = inject(fault.kind() + " the leader's agent", fault)) {
                 Bound bound = raft.electionTime();
-                long elected = raft.awaitElection(
-                        "wait until the other servers elect a leader", others, term, injection, bound);
+                long elected = raft.awaitElection(leader, term, injection);
                 premise("the old leader no longer answers", injection::awaitEffect);
 
                 check("writes are acknowledged again", () -> traffic.awaitAcknowledged(elected, 1));

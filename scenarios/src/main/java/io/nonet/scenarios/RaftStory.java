@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
-record RaftStory(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
+public record RaftStory(Cluster cluster, Story story, AgentSystem system) implements ClusterStory {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
     /** For writes that should all succeed, even on a busy machine. */
     static final Duration LONG_CALL_TIMEOUT = Duration.ofSeconds(10);
@@ -49,15 +49,15 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
     /** A server that is cut off writes this much in some minutes. */
     private static final int LOG_LINES = 2000;
 
-    static RaftStory consul(Cluster cluster, Story story) {
+    public static RaftStory consul(Cluster cluster, Story story) {
         return new RaftStory(cluster, story, cluster.consulSystem());
     }
 
-    static RaftStory nomad(Cluster cluster, Story story) {
+    public static RaftStory nomad(Cluster cluster, Story story) {
         return new RaftStory(cluster, story, cluster.nomadSystem());
     }
 
-    NodeSpec leader() {
+    public NodeSpec leader() {
         return leader(system);
     }
 
@@ -67,8 +67,8 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
                 .toList();
     }
 
-    /** Records the leader on the timeline, and returns its term. */
-    long recordLeader(NodeSpec leader) {
+    /** Records the leader on the timeline, from which the report draws its lane of leaders. Returns its term. */
+    public long recordLeader(NodeSpec leader) {
         long term = system.raft(leader).term();
         cluster.timeline()
                 .record(new LeaderChanged(
@@ -212,12 +212,23 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
     }
 
     /**
+     * Checks that the other servers replace a leader that a fault has stopped, within {@link ElectionBound#electionTime}.
+     *
+     * @param oldTerm as {@link #recordLeader} returned it before the fault
+     * @return when they agreed on the new leader, on the timeline
+     */
+    public long awaitElection(NodeSpec oldLeader, long oldTerm, Injection fault) {
+        List<NodeSpec> others = without(oldLeader, system.servers());
+        return awaitElection("wait until the other servers elect a leader", others, oldTerm, fault, electionTime());
+    }
+
+    /**
      * Checks that these servers elect one of them in time, in a later term than the old leader's. Waits for twice the bound, so that an
      * election that took too long is measured, too.
      *
      * @return when they agreed on the new leader, on the timeline
      */
-    long awaitElection(String step, List<NodeSpec> others, long oldTerm, Injection fault, Bound bound) {
+    private long awaitElection(String step, List<NodeSpec> others, long oldTerm, Injection fault, Bound bound) {
         NodeSpec newLeader = step(step, () -> await("a leader that " + listed(others) + " agree on", bound.twice())
                 .until(() -> system.leader(others), others::contains));
         long elected = now();
@@ -251,7 +262,7 @@ record RaftStory(Cluster cluster, Story story, AgentSystem system) implements Cl
         });
     }
 
-    void checkBecameFollower(NodeSpec oldLeader) {
+    public void checkBecameFollower(NodeSpec oldLeader) {
         check("the old leader became a follower", await(oldLeader.name() + " is a follower", CAUGHT_UP_WITHIN), () -> {
             assertThat(system.leader()).as("leader").isNotEqualTo(oldLeader);
             assertThat(system.raft(oldLeader).state())

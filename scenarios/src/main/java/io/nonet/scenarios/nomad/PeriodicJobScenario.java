@@ -14,6 +14,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.ElectionBound;
+import io.nonet.scenarios.RaftStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadStory;
 import io.nonet.topology.NodeSpec;
@@ -35,9 +36,10 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
     @Test
     @DisplayName("a new leader goes on launching a periodic job")
     void aNewLeaderGoesOnLaunchingAPeriodicJob() {
-        NodeSpec leader = leader(cluster.nomadSystem());
+        RaftStory raft = RaftStory.nomad(cluster, story);
+        NodeSpec leader = raft.leader();
         NodeSpec follower = without(leader, cluster.topology().nomadServers()).get(0);
-        long term = cluster.nomadSystem().raft(follower).term();
+        long term = raft.recordLeader(leader);
         // Stale reads need no leader.
         NomadClient nomad = cluster.nomad(follower).stale();
         RunningJob job = run(frequentJob());
@@ -48,12 +50,10 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
             premise("the old leader no longer answers", death::awaitEffect);
             premise("it launched the job once", () -> assertThat(launches(nomad, job))
                     .hasSize(1));
+            raft.awaitElection(leader, term, death);
             Bound bound = nextLaunchBound();
             step("wait until the job is launched again", () -> awaitLaunches(nomad, job, 2, bound.twice()));
             measure("time-to-next-launch", since(death.orderedAt()), bound);
-            premise("there was an election", () -> assertThat(
-                            cluster.nomadSystem().raft(follower).term())
-                    .isGreaterThan(term));
             check("the new leader goes on with the schedule", () -> awaitLaunches(nomad, job, 3, SOON));
         }
         awaitReady();
