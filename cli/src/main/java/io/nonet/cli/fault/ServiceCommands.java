@@ -185,7 +185,7 @@ public final class ServiceCommands {
         Fault fault(NodeSpec target) {
             // --full=false does not mean --stall.
             if (how.full == how.stall) {
-                throw new IllegalStateException("expected one of --full and --stall");
+                throw wrong("expected one of --full and --stall");
             }
             return new DiskFault(
                     target.name(),
@@ -212,8 +212,6 @@ public final class ServiceCommands {
         private Resource resource = new Resource();
 
         static final class Resource {
-            /** Never read: picocli requires one of the two options, so this one is given if the other is not. */
-            @SuppressWarnings("UnusedVariable")
             @Option(names = "--cpu", description = "Take away its processor time.")
             private boolean cpu;
 
@@ -223,6 +221,9 @@ public final class ServiceCommands {
 
         @Override
         Fault fault(NodeSpec target) {
+            if (resource.cpu == resource.files) {
+                throw wrong("expected one of --cpu and --files");
+            }
             Agent usual = target.role().runsNomad() ? Agent.NOMAD : Agent.CONSUL;
             Agent starved = agent == null ? usual : agent;
             return resource.files

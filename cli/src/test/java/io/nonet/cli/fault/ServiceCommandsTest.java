@@ -13,6 +13,7 @@ import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -43,7 +44,17 @@ class ServiceCommandsTest {
     @Test
     void notFullDoesNotMeanStall() {
         assertThatThrownBy(() -> parsed(new Disk(), "consul-0", "--full=false").fault(SERVER))
+                .isInstanceOf(CommandLine.ParameterException.class)
                 .hasMessage("expected one of --full and --stall");
+    }
+
+    @Test
+    void starveTakesNothingAwayIfItsOptionIsFalse() {
+        for (String option : List.of("--cpu=false", "--files=false")) {
+            assertThatThrownBy(() -> parsed(new Starve(), "consul-0", option).fault(SERVER))
+                    .isInstanceOf(CommandLine.ParameterException.class)
+                    .hasMessage("expected one of --cpu and --files");
+        }
     }
 
     @Test
