@@ -8,6 +8,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
@@ -180,6 +181,11 @@ final class JobTrial implements ClusterStory {
                 return;
             }
         }));
+    }
+
+    /** How long a job may take to start: as long as its file allows, but at least as long as a recovery. */
+    static Duration startLimit(JobSpec job) {
+        return Collections.max(List.of(RECOVERY_TIMEOUT, new JobTimes(job).startLimit()));
     }
 
     /** Waits until the whole job is healthy, and stays so until its checks would have noticed a failure. */

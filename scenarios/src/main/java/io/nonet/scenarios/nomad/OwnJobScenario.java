@@ -183,7 +183,6 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     }
 
     private void awaitHealthy(RunningJob job, int count, Duration stableFor, Runnable beforeEachCheck) {
-        Duration limit = Collections.max(List.of(JobTrial.RECOVERY_TIMEOUT, new JobTimes(job.spec()).startLimit()));
-        JobTrial.awaitHealthy(job, count, limit, stableFor, beforeEachCheck);
+        JobTrial.awaitHealthy(job, count, JobTrial.startLimit(job.spec()), stableFor, beforeEachCheck);
     }
 }

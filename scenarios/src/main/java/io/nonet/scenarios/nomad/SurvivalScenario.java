@@ -83,11 +83,13 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
     private RunningJob runAndAwaitHealthy(PlannedJob planned) {
         RunningJob job = run(planned.spec());
         StartWatch watch = new StartWatch(job, words -> step(words, () -> {}));
-        step(
-                "wait until the job is healthy",
-                () -> JobTrial.awaitHealthy(
-                        job, planned.count(), RECOVERY_TIMEOUT, new JobTimes(job.spec()).look(), watch::look));
+        step("wait until the job is healthy", () -> awaitStarted(job, planned.count(), watch::look));
         return job;
+    }
+
+    private static void awaitStarted(RunningJob job, int count, Runnable beforeEachCheck) {
+        JobTrial.awaitHealthy(
+                job, count, JobTrial.startLimit(job.spec()), new JobTimes(job.spec()).look(), beforeEachCheck);
     }
 
     /**
@@ -135,7 +137,7 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
                 return job.allocations().isEmpty();
             });
             RunningJob.run(cluster, job.spec());
-            JobTrial.awaitHealthy(job, count);
+            awaitStarted(job, count, () -> {});
         }
     }
 
