@@ -18,7 +18,7 @@ public final class LongRequests implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ForwardProxy proxy;
-    private final ExecutorService threads;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Ended>> requests = new ArrayList<>();
 
     /**
@@ -29,9 +29,8 @@ public final class LongRequests implements AutoCloseable {
      */
     public record Ended(String allocation, Answered answer, Instant at) {}
 
-    private LongRequests(ForwardProxy proxy, int count) {
+    private LongRequests(ForwardProxy proxy) {
         this.proxy = proxy;
-        this.threads = Executors.newFixedThreadPool(count);
     }
 
     /**
@@ -41,9 +40,14 @@ public final class LongRequests implements AutoCloseable {
      * @param path the path to request from each
      */
     public static LongRequests begin(Cluster cluster, List<ServiceInstance> passing, String path) {
-        LongRequests requests = new LongRequests(ForwardProxy.start(cluster), passing.size());
-        passing.forEach(instance -> requests.send(cluster.timeline(), instance, path));
-        return requests;
+        LongRequests requests = new LongRequests(ForwardProxy.start(cluster));
+        try {
+            passing.forEach(instance -> requests.send(cluster.timeline(), instance, path));
+            return requests;
+        } catch (RuntimeException e) {
+            requests.close();
+            throw e;
+        }
     }
 
     private void send(Timeline timeline, ServiceInstance instance, String path) {

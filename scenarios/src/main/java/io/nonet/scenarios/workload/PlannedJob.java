@@ -325,7 +325,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
             ExecResult pulled = client.exec(PULL_TIMEOUT, List.of("docker", "pull", "-q", image));
             return pulled.succeeded() ? "" : pulled.stderr().strip();
         } catch (MachineException e) {
-            return "timed out after " + PULL_TIMEOUT.toSeconds() + " s";
+            return String.valueOf(e.getMessage());
         }
     }
 
