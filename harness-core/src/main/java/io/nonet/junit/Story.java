@@ -59,7 +59,7 @@ public final class Story {
                 .findFirst()
                 .orElse("");
         if (failure.getCause() instanceof TimeoutException) {
-            last += "; the last look did not end";
+            last += "; the time ran out during a check";
         } else if (failure.getCause() != null) {
             last = ": " + reason(failure.getCause());
         }

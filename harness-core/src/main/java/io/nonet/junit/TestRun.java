@@ -101,8 +101,9 @@ record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implemen
                     result.reason(),
                     repeatCommand);
         }
-        if (cluster != null && (!passed || keep())) {
-            attachEvidence(cluster);
+        if (cluster != null && keepPolicy != Keep.NEVER && (!passed || keep())) {
+            // A step, so that a command shows what it is waiting for. The run file has already ended.
+            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster));
         }
         if (keep()) {
             folder().keep();

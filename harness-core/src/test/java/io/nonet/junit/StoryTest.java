@@ -176,9 +176,10 @@ class StoryTest {
                 })))
                 .isEqualTo(
                         "timed out after 500 milliseconds waiting for a healthy job: Expected a healthy job,\nbut it had"
-                                + " none; the last look did not end");
+                                + " none; the time ran out during a check");
         assertThat(reasonOf(() -> wait.untilAsserted(never::await)))
-                .isEqualTo("timed out after 500 milliseconds waiting for a healthy job; the last look did not end");
+                .isEqualTo(
+                        "timed out after 500 milliseconds waiting for a healthy job; the time ran out during a check");
     }
 
     private static String reasonOf(ThrowingCallable wait) {

@@ -140,11 +140,13 @@ public final class Markdown {
 
     private static String block(String untrusted) {
         String fence = fence(untrusted, 3);
+        long more = untrusted.lines().count() - MAX_LINES;
+        String end = more > 0 ? "\n… and " + more + (more == 1 ? " more line\n" : " more lines\n") : "\n";
         return untrusted
                 .lines()
                 .limit(MAX_LINES)
                 .map(line -> VisibleText.of(line.replace('\t', ' ')))
-                .collect(Collectors.joining("\n", fence + "\n", "\n" + fence + "\n\n"));
+                .collect(Collectors.joining("\n", fence + "\n", end + fence + "\n\n"));
     }
 
     private static String fence(String text, int minLength) {

@@ -157,7 +157,10 @@ public record Narrative(String title, String outcome, List<String> story, String
                 .toList();
         if (!steps.isEmpty()) {
             int more = steps.size() - MAX_STEPS;
-            story.add(Words.amount(steps.size(), "steps") + ": "
+            boolean waited =
+                    run.stepTimes().stream().anyMatch(time -> time.name().startsWith("wait "));
+            story.add(Words.amount(steps.size(), "steps")
+                    + (waited ? " besides waits: " : ": ")
                     + String.join("; ", steps.subList(0, Math.min(steps.size(), MAX_STEPS)))
                     + (more > 0 ? "; and " + more + " more." : "."));
         }

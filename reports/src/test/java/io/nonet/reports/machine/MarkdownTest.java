@@ -39,6 +39,13 @@ class MarkdownTest {
     }
 
     @Test
+    void saysHowManyLinesOfAFailureItLeavesOut() {
+        Check failed = new Check("long", false, Optional.empty(), Optional.of("line\n".repeat(15)), Optional.empty());
+
+        assertThat(markdown(new TestingRun().at(1, failed))).contains("line\n… and 3 more lines\n```");
+    }
+
+    @Test
     void escapesTextFromTheCluster() {
         String bad = "<img src=x> **b** [l](http://x) @all | ```` \n# h";
         String text = markdown(

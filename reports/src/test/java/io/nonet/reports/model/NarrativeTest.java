@@ -112,7 +112,8 @@ class NarrativeTest {
                 .at(6, new RunFinished(Verdict.FAILED, "The job did not survive")));
         assertThat(told.outcome()).isEqualTo("The job did not survive: drained-client, rolling-update.");
         assertThat(told.story())
-                .containsExactly("1 step: drain nomad-client-0.", "The job survived 1 of 3 disturbances.");
+                .containsExactly(
+                        "1 step besides waits: drain nomad-client-0.", "The job survived 1 of 3 disturbances.");
     }
 
     private static JobTried tried(String disturbance, Verdict verdict) {
