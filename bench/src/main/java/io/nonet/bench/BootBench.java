@@ -90,9 +90,14 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
                 .start();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
         process.waitFor();
-        return Math.round(printed.lines()
-                .mapToDouble(line -> Double.parseDouble(line.replaceAll("MiB.*", "")))
-                .sum());
+        return Math.round(printed.lines().mapToDouble(BootBench::mebibytes).sum());
+    }
+
+    /** @param usage such as {@code 41.5MiB / 7.7GiB} */
+    private static double mebibytes(String usage) {
+        String used = usage.substring(0, usage.indexOf(' '));
+        int power = List.of("B", "KiB", "MiB", "GiB").indexOf(used.replaceAll("[0-9.]", "")) - 2;
+        return Double.parseDouble(used.replaceAll("[^0-9.]", "")) * Math.pow(1024, power);
     }
 
     private long time(List<String> command) throws IOException, InterruptedException {
