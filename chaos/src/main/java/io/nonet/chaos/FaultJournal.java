@@ -128,9 +128,6 @@ record FaultJournal(ClusterDirectory directory) {
     }
 
     private static EnvironmentUnusableException unusable(String verb, Path file, IOException cause) {
-        return new EnvironmentUnusableException(
-                "Cannot " + verb + " " + file + ": " + cause,
-                "Check the free disk space and who owns the folder.",
-                cause);
+        return EnvironmentUnusableException.unwritable(verb + " " + file, cause);
     }
 }
