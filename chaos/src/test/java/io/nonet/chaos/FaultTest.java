@@ -18,6 +18,7 @@ import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,12 @@ class FaultTest {
     @MethodSource("deeds")
     void describesItsDeed(Fault fault, String deed) {
         assertThat(fault.deed()).isEqualTo(deed);
+    }
+
+    @Test
+    void everyTypeHasAnExample() {
+        assertThat(deeds().<Class<?>>map(example -> example.get()[0].getClass()))
+                .containsAll(Fault.Kind.types().toList());
     }
 
     /** Other programs may save faults in their own files. */

@@ -2,6 +2,7 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.Fault;
 import io.nonet.cli.test.TestingScenarios;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +79,16 @@ class DocumentationTest {
             }
         });
         assertThat(missing).as("text that the documents lack").isEmpty();
+    }
+
+    @Test
+    void everyKindOfRandomFaultIsDocumented() throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/faults.md"));
+
+        assertThat(page.substring(page.indexOf("## Random faults")))
+                .contains(Fault.Kind.supported().stream()
+                        .map(kind -> "`" + kind.label() + "`")
+                        .toList());
     }
 
     @Test
