@@ -29,12 +29,15 @@ public final class Evidence {
     private Evidence() {}
 
     public static void collect(Cluster cluster, RunFolder folder) {
-        Parallel.forEach(cluster.topology().nodes(), node -> collect(cluster.machine(node), folder));
+        Parallel.forEach(
+                cluster.topology().nodes(),
+                node -> collect(
+                        cluster.machine(node), folder, cluster.timeline().redaction()));
     }
 
-    private static void collect(Machine machine, RunFolder folder) {
+    private static void collect(Machine machine, RunFolder folder, Redaction ofRun) {
         NodeSpec node = machine.node();
-        Redaction redaction = Redaction.of(gossipKeys(machine));
+        Redaction redaction = ofRun.and(gossipKeys(machine));
         String prefix = "nodes/" + node.name() + "/";
         for (Service service : Service.values()) {
             String log = orReason(() -> machine.log(service, LOG_LINES));

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ public final class Timeline {
     private final long startNanoTime;
     private final List<TimedObservation<?>> recorded = new ArrayList<>();
     private final List<ObservationListener> listeners = new ArrayList<>();
+    private volatile Redaction redaction = Redaction.PRIVATE_KEYS;
+
     /** Whether listeners are being called. */
     private boolean notifying;
 
@@ -64,10 +67,20 @@ public final class Timeline {
     public synchronized <T extends Observation> TimedObservation<T> record(T observation) {
         requireNonNull(observation, "observation");
         requireNotNotifying();
-        var timed = new TimedObservation<>(clock.instant(), nanos(), observation);
+        var timed = new TimedObservation<>(clock.instant(), nanos(), redaction.applyTo(observation));
         recorded.add(timed);
         call(listeners, List.of(timed));
         return timed;
+    }
+
+    /** Replaces these texts with {@code [redacted]} in everything that is recorded from now on. */
+    public synchronized void keepSecret(Collection<String> secrets) {
+        redaction = redaction.and(secrets);
+    }
+
+    /** Removes the run's secrets from texts that are not recorded here, such as logs and messages of exceptions. */
+    public Redaction redaction() {
+        return redaction;
     }
 
     /** Adds a listener, which first gets everything recorded so far. */

@@ -108,4 +108,22 @@ class TimelineTest {
         timeline.record(new RunFinished(Verdict.FAILED, "a leader is there"));
         assertThat(timeline.snapshot().finished()).map(RunFinished::verdict).contains(Verdict.FAILED);
     }
+
+    @Test
+    void hidesSecretsInAllTextsOfAnObservation() {
+        timeline.keepSecret(List.of("hunter2"));
+
+        assertThat(timeline.record(Observation.Check.of("is hunter2", false, "no hunter2", "hunter2!"))
+                        .observation())
+                .isEqualTo(Observation.Check.of("is [redacted]", false, "no [redacted]", "[redacted]!"));
+    }
+
+    @Test
+    void leavesEveryObservationWithoutSecretsAsItIs() {
+        timeline.keepSecret(List.of("hunter2"));
+
+        assertThat(Samples.ALL)
+                .allSatisfy(sample ->
+                        assertThat(timeline.record(sample).observation()).isEqualTo(sample));
+    }
 }

@@ -58,6 +58,12 @@ public record JobFile(
     /** Calls of {@code file}, {@code fileexists}, {@code fileset}, {@code filebase64} and {@code templatefile}. */
     private static final Pattern FILE_FUNCTIONS = Pattern.compile("file(exists|set|base64)?\\s*\\(");
 
+    /** A text in a file of variables, in HCL or JSON. */
+    private static final Pattern TEXT_VALUE = Pattern.compile("[=:]\\s*\"([^\"\\n]*)\"");
+
+    /** Shorter values, such as {@code 3} or {@code info}, occur in many texts that have nothing to do with them. */
+    private static final int SHORTEST_SECRET = 8;
+
     private static final int MAX_FILES = 2000;
     private static final long MAX_BYTES = 8 << 20;
     private static final Duration PARSE_TIMEOUT = Duration.ofSeconds(20);
@@ -142,11 +148,12 @@ public record JobFile(
      * Has Nomad parse the file, with its variables and the files that it reads.
      *
      * <p>The first Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files are
-     * copied there for that time, readable by root only.
+     * copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
      *
      * @throws JobFileException if the file is wrong, with Nomad's message and the line
      */
     public JobSpec parse(Cluster cluster) {
+        cluster.timeline().keepSecret(secrets());
         if (path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty()) {
             return parse(cluster.nomad());
         }
@@ -183,6 +190,23 @@ public record JobFile(
      */
     JobPlan plan(NomadClient nomad, JobSpec spec) {
         return callNomad(() -> nomad.inNamespace(spec.namespace()).jobs().plan(spec));
+    }
+
+    /** The values that were given for the job, line by line, since logs show a text of several lines that way. */
+    List<String> secrets() {
+        List<String> values = new ArrayList<>(variables.values());
+        for (Path file : variableFiles) {
+            TEXT_VALUE.matcher(ValuesFile.text(file)).results().forEach(text -> values.add(text.group(1)));
+        }
+        values.addAll(needs.consulKeys().values());
+        needs.nomadVariables().values().forEach(items -> values.addAll(items.values()));
+        values.addAll(needs.dispatch().meta().values());
+        needs.registry().proxy().ifPresent(values::add);
+        return values.stream()
+                .flatMap(String::lines)
+                .map(String::strip)
+                .filter(line -> line.length() >= SHORTEST_SECRET)
+                .toList();
     }
 
     /** Only the file's name: its text and its variables may hold secrets. */

@@ -123,10 +123,11 @@ public final class StartWatch {
     private String message(StoppedTask task) {
         String subject = "Task " + task.name() + " of " + task.allocation().name() + " on "
                 + task.allocation().nodeName();
-        return task.cause().type().equals(TERMINATED)
+        String message = task.cause().type().equals(TERMINATED)
                 ? subject + " ended: " + task.cause().displayMessage() + lastLines(task)
                 : subject + " cannot start: " + task.cause().displayMessage()
                         + advice(task.cause().displayMessage());
+        return job.cluster().timeline().redaction().apply(message);
     }
 
     private static String advice(String reason) {
