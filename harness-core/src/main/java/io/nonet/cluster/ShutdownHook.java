@@ -15,6 +15,11 @@ public final class ShutdownHook {
         thread.setUncaughtExceptionHandler((failed, failure) -> LOG.warn("Cannot {}", what, failure));
     }
 
+    /** Whether this process has been told to end. */
+    public static boolean isProcessEnding() {
+        return !new ShutdownHook("do nothing", () -> {}).remove();
+    }
+
     /** Registers the clean-up. Returns false if the process is already ending: then it will not run. */
     public boolean add() {
         return unlessEnding(() -> Runtime.getRuntime().addShutdownHook(thread));

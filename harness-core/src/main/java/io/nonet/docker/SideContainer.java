@@ -181,10 +181,18 @@ public final class SideContainer implements AutoCloseable {
         return requireNonNull(docker.inspectContainerCmd(id).exec().getState().getExitCodeLong(), "exit code");
     }
 
-    /** Kills and removes the container. Safe to repeat. */
+    /** Kills and removes the container. Safe to repeat, and on an interrupted thread. */
     @Override
     public void close() {
-        ClusterResources.removeContainer(docker, id);
+        // Calls to the engine would be cancelled while the thread is marked as interrupted.
+        boolean interrupted = Thread.interrupted();
+        try {
+            ClusterResources.removeContainer(docker, id);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private static EnvironmentUnusableException failed(String name, String why, @Nullable Throwable cause) {

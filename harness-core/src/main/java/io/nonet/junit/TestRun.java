@@ -5,6 +5,7 @@ import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.LaunchFailure;
 import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.ShutdownHook;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
@@ -89,6 +90,11 @@ record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implemen
      * @param cluster null if the test did not get one
      */
     void finish(@Nullable Throwable failure, @Nullable Cluster cluster) {
+        if (failure != null && ShutdownHook.isProcessEnding()) {
+            // The exception comes from the interrupt, and says nothing about the cluster.
+            record.finish(Verdict.INCONCLUSIVE, "interrupted");
+            return;
+        }
         RunFinished result = result(failure);
         boolean passed = result.verdict() == Verdict.PASSED;
         // First, because saving logs and state takes seconds.
@@ -98,7 +104,7 @@ record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implemen
                     "{} in {}: {}\n  Repeat it with: {}",
                     result.verdict(),
                     folder().path(),
-                    result.reason(),
+                    timeline().redaction().apply(result.reason()),
                     repeatCommand);
         }
         if (cluster != null && keepPolicy != Keep.NEVER && (!passed || keep())) {

@@ -105,6 +105,9 @@ final class JobTrial implements ClusterStory {
             try {
                 disturbance.run(this);
             } catch (RuntimeException | AssertionError e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
                 if (evidence.isEmpty()) {
                     return withoutEffect(e);
                 }

@@ -18,7 +18,8 @@ public final class Polling {
     private Polling() {}
 
     /**
-     * Checks at once, and then every 25 ms until the limit. Ignores agents that do not answer or disagree on the leader.
+     * Checks at once, and then every 25 ms until the limit. Ignores agents that do not answer or disagree on the leader. Ends if the
+     * waiting thread is interrupted.
      *
      * @param alias what is awaited
      */
@@ -27,6 +28,9 @@ public final class Polling {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .atMost(limit)
+                // Awaitility itself would go on waiting.
+                .failFast("interrupted while waiting for " + alias, () -> Thread.currentThread()
+                        .isInterrupted())
                 // Thrown while servers start, or elect a leader.
                 .ignoreExceptionsMatching(e -> e instanceof NoAgreedLeaderException || e instanceof ClientException);
     }
