@@ -131,6 +131,12 @@ public final class Story {
         }
     }
 
+    /** Records a warning, such as something that the test cannot show. Reports put it near the verdict. */
+    public void warn(String warning) {
+        // The run file has no type for warnings: they are steps without a duration.
+        timeline.record(Step.finished(warning, Duration.ZERO));
+    }
+
     /** Records a measured number. */
     public void measure(String name, double value, String unit) {
         timeline.record(new Measurement(name, value, unit, Optional.empty()));

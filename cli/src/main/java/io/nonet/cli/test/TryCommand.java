@@ -14,6 +14,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.Step;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.html.Survival;
@@ -70,6 +71,12 @@ public final class TryCommand extends CliCommand {
             description = "The request that clients send to the job's service. Default: the request of its HTTP check.")
     private @Nullable String request;
 
+    @Option(
+            names = "--service",
+            paramLabel = "NAME",
+            description = "The service that gets the requests. Default: the first one with an HTTP check.")
+    private @Nullable String service;
+
     @Option(names = "--json", description = "Print the result as one JSON object.")
     private boolean json;
 
@@ -101,26 +108,36 @@ public final class TryCommand extends CliCommand {
         if (request != null) {
             System.setProperty("nonet.job.request", request);
         }
+        if (service != null) {
+            System.setProperty("nonet.job.service", service);
+        }
         System.setProperty("nonet.repeat." + SCENARIO, repeatCommand(job, cluster));
 
         ScenarioRunner runner = new ScenarioRunner(context, List.of(scenario), 1, cluster, Map.of());
         ScenarioOutcomes outcomes = runner.execute();
         List<JobTried> tried = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         outcomes.folders()
                 .forEach(folder -> RunFileReader.read(folder.resolve("run.json"), seen -> {
                     if (seen.observation() instanceof JobTried one) {
                         tried.add(one);
+                    } else if (seen.observation() instanceof Step step
+                            && step.error().isEmpty()
+                            && step.duration().equals(Optional.of(Duration.ZERO))) {
+                        warnings.add(step.description());
                     }
                 }));
         Optional<Path> page = runner.report("nonet try " + file, outcomes);
         if (json) {
             ObjectNode result = json(file.toString(), tried);
+            warnings.forEach(result.putArray("warnings")::add);
             page.ifPresent(path -> result.put("report", path.toString()));
             terminal.print(result.toPrettyString());
         } else {
             lines(file.toString(), tried).forEach(terminal::print);
             page.ifPresent(path -> terminal.print("report: " + path));
         }
+        warn(warnings);
         return outcomes.exitCode();
     }
 
@@ -132,6 +149,9 @@ public final class TryCommand extends CliCommand {
         }
         if (request != null) {
             words.addAll(List.of("--request", request));
+        }
+        if (service != null) {
+            words.addAll(List.of("--service", service));
         }
         cluster.ifPresent(name -> words.addAll(List.of("--cluster", name)));
         words.addAll(versions.words());

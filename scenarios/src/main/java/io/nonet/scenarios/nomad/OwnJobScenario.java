@@ -69,6 +69,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
             awaitHealthy(started, planned.count(), new JobTimes(started.spec()).look(), watch(started)::look);
             return started;
         });
+        planned.warnings(planned.page()).forEach(story::warn);
         if (job.services().isEmpty()) {
             disturbAndCheckOverlap(job, planned.count(), () -> drainAClient(job, planned.count()));
             return;

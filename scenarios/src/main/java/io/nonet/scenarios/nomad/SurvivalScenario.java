@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
  * to change in its file.
  *
  * <p>System properties: {@link JobSettings} reads the job. {@code nonet.job.against} lists the disturbances, see {@link
- * JobDisturbance#chosen}. {@code nonet.job.request} is the clients' request, such as {@code GET /health}.
+ * JobDisturbance#chosen}. {@code nonet.job.request} is the clients' request, such as {@code GET /health}, and {@code
+ * nonet.job.service} the service that gets it.
  *
  * <p>For each disturbance a {@link JobTrial} disturbs the job, waits for its recovery and judges it; {@link JobAdvice} adds the advice.
  */
@@ -59,6 +60,7 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
         try (comparison) {
             RunningJob job = runAndAwaitHealthy(planned);
             Optional<ServicePage> page = page(planned, job);
+            planned.warnings(page).forEach(story::warn);
             Optional<ServiceTraffic> traffic =
                     page.map(asked -> ServiceTraffic.discovering(cluster, asked.service(), asked.path()));
             int instances = page.map(ServicePage::instances).orElse(0);
@@ -95,15 +97,22 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
     /**
      * The clients' request: as set by the user, or else that of a health check; empty without both.
      *
-     * @throws JobFileException if the user set a request, but the job has no service in Consul
+     * @throws JobFileException if the job does not have the service that the user's settings need
      */
     private Optional<ServicePage> page(PlannedJob planned, RunningJob job) {
         String request = System.getProperty("nonet.job.request");
-        if (request == null) {
-            return planned.page();
+        Optional<String> chosen = Optional.ofNullable(System.getProperty("nonet.job.service"));
+        if (chosen.isPresent() && !job.services().contains(chosen.get())) {
+            throw new JobFileException("--service: expected one of the job's services in Consul, " + job.services()
+                    + ", found " + chosen.get());
         }
-        String service = planned.page()
-                .map(ServicePage::service)
+        Optional<ServicePage> ofCheck = planned.pages().stream()
+                .filter(page -> chosen.map(page.service()::equals).orElse(true))
+                .findFirst();
+        if (request == null) {
+            return ofCheck;
+        }
+        String service = chosen.or(() -> ofCheck.map(ServicePage::service))
                 .or(() -> job.services().stream().findFirst())
                 .orElseThrow(() -> new JobFileException(
                         "Cannot send " + request + ": job " + job.id() + " registers no service in Consul"));

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A job that Nomad's plan can place in this cluster. Nothing has started yet.
@@ -344,11 +345,36 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
      * extra headers; empty if there is none.
      */
     public Optional<ServicePage> page() {
+        return pages().stream().findFirst();
+    }
+
+    /** The same for each service that has such a check. */
+    public List<ServicePage> pages() {
         List<JobService> services = JobService.inConsul(spec);
         return services.stream()
                 .flatMap(service -> service.requestPath().stream()
                         .map(path -> new ServicePage(service.name(), path, instances(service.name(), services))))
-                .findFirst();
+                .toList();
+    }
+
+    /** A warning for each service that gets no requests, if clients request only this page. Its outages go unnoticed. */
+    public List<String> warnings(Optional<ServicePage> asked) {
+        Stream<String> inConsul = JobService.inConsul(spec).stream()
+                .map(JobService::name)
+                .distinct()
+                .filter(name -> !asked.map(ServicePage::service).equals(Optional.of(name)))
+                .map(name -> untested(name)
+                        + (asked.isPresent()
+                                ? "only one service does. Choose it with nonet try --service " + name + "."
+                                : "it has no plain HTTP check. Name a path with nonet try --request 'GET /path'."));
+        Stream<String> inNomad = JobService.inNomad(spec).stream()
+                .map(service -> untested(service.name()) + "clients find services only in Consul.")
+                .distinct();
+        return Stream.concat(inConsul, inNomad).toList();
+    }
+
+    private static String untested(String service) {
+        return "Outages of service " + service + " go unnoticed. It gets no requests, because ";
     }
 
     private int instances(String name, List<JobService> services) {

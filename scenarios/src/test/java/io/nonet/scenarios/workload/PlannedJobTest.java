@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,18 @@ class PlannedJobTest {
 
         assertThat(planned.page()).contains(new ServicePage("shop-web", "/health", 5));
         assertThat(planned.count()).isEqualTo(5);
+    }
+
+    @Test
+    void warnsOfEachServiceThatGetsNoRequests() {
+        PlannedJob planned = new PlannedJob(TestingJob.job("""
+                {'Name': 'web', 'Services': [{'Name': 'a', 'Checks': [{'Type': 'http', 'Path': '/'}]},
+                 {'Name': 'b'}, {'Name': 'c', 'Provider': 'nomad'}]}"""), Map.of("web", 2));
+
+        assertThat(planned.warnings(planned.page()))
+                .satisfiesExactly(b -> assertThat(b).contains("service b", "--service b"), c -> assertThat(c)
+                        .contains("service c", "only in Consul"));
+        assertThat(planned.warnings(Optional.empty()).get(0)).contains("service a", "--request");
     }
 
     @ParameterizedTest
