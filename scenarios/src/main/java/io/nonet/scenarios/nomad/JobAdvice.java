@@ -115,7 +115,8 @@ final class JobAdvice {
                     (symptoms, group, job) -> (CLIENT_DISTURBANCES.contains(symptoms.disturbance())
                                     || symptoms.disturbance() == KILLED_TASK)
                             && (symptoms.silent() || symptoms.failedDuringStop())
-                            && symptoms.instances() == 1,
+                            && symptoms.instances() == 1
+                            && group.path("Count").asInt(1) == 1,
                     "count = 2"));
 
     private JobAdvice() {}

@@ -95,6 +95,16 @@ class JobAdviceTest {
     }
 
     @Test
+    void advisesASecondInstanceOnlyForAGroupOfOne() {
+        Symptoms symptoms = new Symptoms(JobDisturbance.KILLED_TASK, 9, true, true, 1, false, Optional.empty());
+
+        assertThat(JobAdvice.of(symptoms, job("'Count':1")))
+                .extracting(Advice::stanza)
+                .containsExactly("count");
+        assertThat(JobAdvice.of(symptoms, job("'Count':3"))).isEmpty();
+    }
+
+    @Test
     void readsTheJobsRescheduleBlockIfTheGroupHasNone() {
         Symptoms symptoms = new Symptoms(JobDisturbance.KILLED_TASK, 9, false, false, 2, false, Optional.empty());
         JobSpec limited =
