@@ -69,6 +69,17 @@ class ReportCommandTest {
     }
 
     @Test
+    void neverOverwritesTheRunFile() throws IOException {
+        Path file = folder.resolve("runs/latest/run.json");
+        String before = Files.readString(file);
+
+        assertThat(nonet("report", "two", "--format", "json", "--output", file.toString()))
+                .isEqualTo(ExitCode.USAGE);
+
+        assertThat(file).hasContent(before);
+    }
+
+    @Test
     void unknownRunListsTheKnownOnes() {
         assertThat(nonet("report", "three")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.said())

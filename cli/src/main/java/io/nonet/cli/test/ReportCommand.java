@@ -68,6 +68,9 @@ public final class ReportCommand extends CliCommand {
             throw wrong("--open: expected with --format html only");
         }
         Path found = runFile(context, run);
+        if (output != null && isSameFile(output, found)) {
+            throw wrong("--output: expected another file than the run's own record, found " + output);
+        }
         RunReport read = read(found, "The run", terminal);
         if (format != ReportFormat.HTML && output == null) {
             terminal.print(format.text(read).stripTrailing());
@@ -79,6 +82,15 @@ public final class ReportCommand extends CliCommand {
         }
         terminal.printRaw(file.toAbsolutePath().normalize().toString());
         return ExitCode.OK;
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            // One of them does not exist.
+            return false;
+        }
     }
 
     private static Path write(Path file, String text) {
