@@ -7,6 +7,7 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.Way;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
+import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
@@ -132,6 +133,9 @@ public final class PartitionCommand extends FaultCommand {
         if (!among.isEmpty() && !isShape) {
             throw new TopologyException("--among", "one of --halves, --majority, --bridge, --ring", "none of them");
         }
+        if (Link.HOST.equals(isolate)) {
+            return Partition.split(List.of(List.of(Link.HOST), allNodes(cluster)));
+        }
         if (isolate != null) {
             return Partition.isolate(cluster.cluster().topology(), cluster.nodeName(isolate));
         }
@@ -152,9 +156,7 @@ public final class PartitionCommand extends FaultCommand {
     /** The partition of {@code --halves}, {@code --majority}, {@code --bridge} or {@code --ring}. */
     private Partition shape(FaultyCluster cluster) {
         List<String> nodes = among.isEmpty()
-                ? cluster.cluster().topology().nodes().stream()
-                        .map(NodeSpec::name)
-                        .toList()
+                ? allNodes(cluster)
                 : among.stream().map(cluster::nodeName).toList();
         if (bridge != null) {
             return Partition.bridge(nodes, cluster.nodeName(bridge));
@@ -163,6 +165,10 @@ public final class PartitionCommand extends FaultCommand {
             return Partition.majority(nodes);
         }
         return halves ? Partition.halves(nodes) : Partition.ring(nodes);
+    }
+
+    private static List<String> allNodes(FaultyCluster cluster) {
+        return cluster.cluster().topology().nodes().stream().map(NodeSpec::name).toList();
     }
 
     /** The partition between nodes that are separated by {@code /}. */
