@@ -119,6 +119,11 @@ record FaultJournal(ClusterDirectory directory) {
                             // Closing the file releases its lock.
                             channel.lock();
                             return change.get();
+                        } catch (NoSuchFileException e) {
+                            throw new EnvironmentUnusableException(
+                                    "The cluster was removed meanwhile: there is no folder " + directory.path() + ".",
+                                    "Launch it again with nonet up.",
+                                    e);
                         } catch (IOException e) {
                             throw unusable("lock", file, e);
                         }

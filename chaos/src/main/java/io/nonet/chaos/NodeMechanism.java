@@ -115,7 +115,10 @@ abstract class NodeMechanism extends Mechanism {
         if (!machine.isUp()) {
             throw new FaultException(machine.node().name() + " is down");
         }
-        if (!machine.services().isRunning(service) || machine.services().isPaused(service)) {
+        if (machine.services().isPaused(service)) {
+            throw new FaultException(target + " is paused. Resume or heal it first.");
+        }
+        if (!machine.services().isRunning(service)) {
             throw new FaultException(
                     target + " is not running: " + machine.services().status(service));
         }

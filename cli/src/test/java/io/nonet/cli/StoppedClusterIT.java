@@ -48,6 +48,12 @@ class StoppedClusterIT {
             TestingCommand exec = start("exec", "consul-0", "--", "true");
             assertThat(exec.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(exec.said()).contains("see ./nonet status --name " + NAME);
+            TestingCommand env = start("env", "--node", "consul-0");
+            assertThat(env.exitCode()).isEqualTo(ExitCode.UNUSABLE);
+            assertThat(env.said()).contains("its machine is down");
+            TestingCommand torture = start("torture", "--for", "10s");
+            assertThat(torture.exitCode()).isEqualTo(ExitCode.FAILED);
+            assertThat(torture.said()).contains("Start them with ./nonet start --name " + NAME);
 
             assertThat(nonet("start")).isEqualTo(ExitCode.OK);
             assertThat(nonet("status")).isEqualTo(ExitCode.OK);

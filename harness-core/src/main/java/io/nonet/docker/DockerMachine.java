@@ -107,7 +107,7 @@ record DockerMachine(
             }
         } catch (ConflictException e) {
             // Docker's answer 409: the container is not running.
-            throw new MachineException(node.name(), "cannot run " + quoted + ": the machine is down", e);
+            throw new MachineException(node.name(), "cannot run " + command.get(0) + ": the machine is down", e);
         } catch (DockerException | EnvironmentUnusableException | IOException e) {
             throw new MachineException(node.name(), "cannot run " + quoted + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {

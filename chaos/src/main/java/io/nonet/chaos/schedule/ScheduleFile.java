@@ -68,7 +68,12 @@ public final class ScheduleFile {
         String words = cause instanceof JsonProcessingException json
                 ? json.getOriginalMessage()
                 : String.valueOf(cause.getMessage());
-        return words.lines().findFirst().orElse("unknown error");
+        // Jackson's own words name its settings.
+        return words.lines()
+                .findFirst()
+                .orElse("unknown error")
+                .replaceFirst(
+                        "^(?:Missing|Null value for) creator property '(\\w+)'.*", "expected the field $1, found none");
     }
 
     /** The line and the field, such as {@code :3 (entries[0].at)}; empty if they are unknown. */

@@ -8,6 +8,7 @@ import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Service;
@@ -35,7 +36,7 @@ public final class PowerCommands {
             if (!up.isEmpty()) {
                 terminal.say("nonet: stopping " + HumanText.count(up.size(), "machine") + " ...");
             }
-            Parallel.forEach(up, Stop::stop);
+            Parallel.forEach(up, this::stop);
             terminal.print("Stopped cluster " + name() + ": " + HumanText.count(up.size(), "machine") + ".");
             if (context.isOnDigitalOcean(name())) {
                 terminal.say("Its droplets still cost the same, until nonet down.");
@@ -43,11 +44,16 @@ public final class PowerCommands {
             return ExitCode.OK;
         }
 
-        private static void stop(Machine machine) {
-            if (machine.node().role().runsNomad()) {
-                machine.services().stop(Service.NOMAD);
+        private void stop(Machine machine) {
+            try {
+                if (machine.node().role().runsNomad()) {
+                    machine.services().stop(Service.NOMAD);
+                }
+                machine.services().stop(Service.CONSUL);
+            } catch (MachineException e) {
+                // Such as an agent whose disk hangs.
+                terminal.say("nonet: an agent of " + machine.node().name() + " does not end; powering its machine off");
             }
-            machine.services().stop(Service.CONSUL);
             machine.powerOff();
         }
     }

@@ -254,6 +254,11 @@ public final class TortureCommand extends ClusterCommand {
      */
     private int torture(String name, Schedule schedule) {
         Cluster cluster = context.attach(name);
+        if (cluster.machinesOff().size() == cluster.machines().size()) {
+            terminal.say("nonet: all machines of cluster " + name + " are down. Start them with ./nonet start"
+                    + nameOption(name) + ".");
+            return ExitCode.FAILED;
+        }
         SoleUse use = SoleUse.begin(cluster.directory());
         try {
             // Earlier problems would be blamed on the schedule, and earlier faults would be healed at the end.

@@ -120,6 +120,10 @@ public record TargetAgents(Machine consul, Optional<Machine> nomad) {
 
     /** The agents' local addresses, valid even after this process has ended. */
     AgentAddresses lastingAddresses(CliContext context, String cluster) {
-        return context.isOnDigitalOcean(cluster) ? HoldTunnelsCommand.open(context, cluster, this) : addresses();
+        if (context.isOnDigitalOcean(cluster)) {
+            return HoldTunnelsCommand.open(context, cluster, this);
+        }
+        requireUp();
+        return addresses();
     }
 }
