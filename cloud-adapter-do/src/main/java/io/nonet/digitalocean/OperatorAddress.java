@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * The only address that may connect to the droplets.
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 public record OperatorAddress(String cidr) {
     private static final URI ADDRESS_SERVICE = URI.create("https://checkip.amazonaws.com");
+    private static final Duration ADDRESS_LIMIT = Duration.ofSeconds(10);
 
     /** More bytes than any address has. */
     private static final int LONGEST_ANSWER = 100;
@@ -54,7 +56,7 @@ public record OperatorAddress(String cidr) {
     }
 
     static OperatorAddress accordingTo(URI service) {
-        try (InputStream answer = Download.open(service)) {
+        try (InputStream answer = Download.open(service, ADDRESS_LIMIT)) {
             return parse(new String(answer.readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII).strip());
         } catch (IOException e) {
             throw unknown("cannot ask " + service + " (" + e.getMessage() + ")", e);

@@ -26,12 +26,22 @@ public final class Download {
      * @throws IOException if the server cannot be reached within 5 s, is silent for 30 s, or answers with an error
      */
     public static InputStream open(URI file) throws IOException {
+        return open(file, HTTP);
+    }
+
+    /** Like {@link #open(URI)}, with one time limit for everything up to the file's last byte. */
+    public static InputStream open(URI file, Duration limit) throws IOException {
+        return open(
+                file, HTTP.newBuilder().connectTimeout(limit).callTimeout(limit).build());
+    }
+
+    private static InputStream open(URI file, OkHttpClient http) throws IOException {
         HttpUrl url = HttpUrl.parse(file.toString());
         if (url == null) {
             throw new IOException(file + " is not a valid address");
         }
-        Response response = HTTP.newCall(new Request.Builder().url(url).build()).execute();
-        if (!response.isSuccessful()) {
+        Response response = http.newCall(new Request.Builder().url(url).build()).execute();
+        if (response.code() != 200) {
             response.close();
             throw new IOException(file + " answered " + response.code());
         }

@@ -74,7 +74,7 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
                 .header("Connection", "close")
                 .build();
         try (Response response = HTTP.newCall(request).execute()) {
-            return response.isSuccessful();
+            return response.code() == 200;
         }
     }
 
