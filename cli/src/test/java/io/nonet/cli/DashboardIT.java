@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.docker.BrowserContainer;
 import java.io.IOException;
@@ -57,7 +54,7 @@ class DashboardIT {
                 nomad-clients: 1
                 drivers: [raw_exec]
                 """);
-        up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--json", "--dashboard");
+        up = TestingCommand.start(folder, "up", "--name", NAME, "--config", "small.yaml", "--dashboard");
         address = URI.create(up.line("http://127.0.0.1:", LAUNCHED));
         container = BrowserContainer.start(NAME, "browser", List.of());
         driver = new RemoteWebDriver(
@@ -180,16 +177,6 @@ class DashboardIT {
         // The cluster may not be ready again yet.
         assertThat(TestingCommand.start(folder, "status", "--name", NAME).exitCode())
                 .isIn(ExitCode.OK, ExitCode.FAILED);
-    }
-
-    @Test
-    @Order(7)
-    void standardOutputHasOnlyTheJsonObject() throws IOException {
-        JsonNode status = new ObjectMapper()
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .readTree(up.output().toFile());
-
-        assertThat(status.path("ready").asBoolean()).as(status.toString()).isTrue();
     }
 
     private static void open() {

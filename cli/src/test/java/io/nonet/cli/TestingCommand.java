@@ -35,7 +35,7 @@ record TestingCommand(Process process, Path output, Path errors) {
         return new TestingCommand(process, output, errors);
     }
 
-    /** Waits for a line on standard error with this beginning, and returns it. */
+    /** Waits for a line of output with this beginning, and returns it. */
     String line(String beginning, Duration limit) {
         await("a line that begins with " + beginning)
                 .atMost(limit)
@@ -45,7 +45,7 @@ record TestingCommand(Process process, Path output, Path errors) {
     }
 
     private Optional<String> find(String beginning) {
-        return said().lines().filter(line -> line.startsWith(beginning)).findFirst();
+        return read(output).lines().filter(line -> line.startsWith(beginning)).findFirst();
     }
 
     /** Ends the process by SIGTERM, and waits until it has ended. */
