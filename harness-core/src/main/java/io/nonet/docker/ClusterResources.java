@@ -215,12 +215,20 @@ record ClusterResources(
                 "End the processes listed in their cgroup.procs, then remove the folders with rmdir, the innermost first.");
     }
 
-    /** Kills and removes a container with its volumes; safe to repeat. */
+    /** Kills and removes a container with its volumes; safe to repeat, and on an interrupted thread. */
     static void removeContainer(DockerClient docker, String container) {
-        removeIfPresent(() -> docker.removeContainerCmd(container)
-                .withForce(true)
-                .withRemoveVolumes(true)
-                .exec());
+        // Calls to the engine would be cancelled while the thread is marked as interrupted.
+        boolean interrupted = Thread.interrupted();
+        try {
+            removeIfPresent(() -> docker.removeContainerCmd(container)
+                    .withForce(true)
+                    .withRemoveVolumes(true)
+                    .exec());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Runs a removal. Ignores that the resource is gone, or is being removed by another call. */

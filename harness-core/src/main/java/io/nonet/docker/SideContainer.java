@@ -184,15 +184,7 @@ public final class SideContainer implements AutoCloseable {
     /** Kills and removes the container. Safe to repeat, and on an interrupted thread. */
     @Override
     public void close() {
-        // Calls to the engine would be cancelled while the thread is marked as interrupted.
-        boolean interrupted = Thread.interrupted();
-        try {
-            ClusterResources.removeContainer(docker, id);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        ClusterResources.removeContainer(docker, id);
     }
 
     private static EnvironmentUnusableException failed(String name, String why, @Nullable Throwable cause) {
