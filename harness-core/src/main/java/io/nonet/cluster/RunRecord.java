@@ -11,7 +11,6 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,7 +53,7 @@ public record RunRecord(RunFolder folder, RunFile file, Timeline timeline) {
                 images,
                 command,
                 displayName));
-        Release.warnings(topology).forEach(warning -> timeline.record(Step.finished(warning, Duration.ZERO)));
+        Release.warnings(topology).forEach(warning -> timeline.record(Step.warning(warning)));
         return new RunRecord(folder, file, timeline);
     }
 

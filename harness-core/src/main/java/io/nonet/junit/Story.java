@@ -133,8 +133,7 @@ public final class Story {
 
     /** Records a warning, such as something that the test cannot show. Reports put it near the verdict. */
     public void warn(String warning) {
-        // The run file has no type for warnings: they are steps without a duration.
-        timeline.record(Step.finished(warning, Duration.ZERO));
+        timeline.record(Step.warning(warning));
     }
 
     /** Records a measured number. */

@@ -3,6 +3,7 @@ package io.nonet.observe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -138,6 +139,16 @@ public sealed interface Observation {
 
         public static Step finished(String description, Duration duration) {
             return new Step(description, StepStage.FINISHED, Optional.of(duration), Optional.empty());
+        }
+
+        /** A warning. The run file has no type for it: it is a step that took no time. */
+        public static Step warning(String text) {
+            return finished(text, Duration.ZERO);
+        }
+
+        @JsonIgnore
+        public boolean isWarning() {
+            return equals(warning(description));
         }
 
         public static Step failed(String description, Duration duration, String error) {

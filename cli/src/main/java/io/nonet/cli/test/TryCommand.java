@@ -121,9 +121,7 @@ public final class TryCommand extends CliCommand {
                 .forEach(folder -> RunFileReader.read(folder.resolve("run.json"), seen -> {
                     if (seen.observation() instanceof JobTried one) {
                         tried.add(one);
-                    } else if (seen.observation() instanceof Step step
-                            && step.error().isEmpty()
-                            && step.duration().equals(Optional.of(Duration.ZERO))) {
+                    } else if (seen.observation() instanceof Step step && step.isWarning()) {
                         warnings.add(step.description());
                     }
                 }));
