@@ -19,7 +19,6 @@ import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,13 +195,10 @@ public final class HoldTunnelsCommand extends ClusterCommand {
                     .put("started", Instant.ofEpochMilli(self.startedMillis()).toString())
                     .put("consul", consul.toString());
             nomad.ifPresent(uri -> json.put("nomad", uri.toString()));
-            Path part = path.resolveSibling(path.getFileName() + ".part");
             try {
-                OwnerOnly.write(part, json.toString().getBytes(UTF_8));
-                Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
+                OwnerOnly.replace(path, ".part", json.toString().getBytes(UTF_8));
             } catch (IOException e) {
-                throw new EnvironmentUnusableException(
-                        "Cannot write " + path + ": " + e, "Check the free disk space and who owns the folder.", e);
+                throw EnvironmentUnusableException.unwritable("write " + path, e);
             }
         }
 
