@@ -241,8 +241,11 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
      * @throws EnvironmentUnusableException if the cluster has expired
      */
     public Optional<Provisioner> holding(String cluster, Instant now) {
+        if (!has(cluster)) {
+            return Optional.empty();
+        }
         requireCurrent(cluster, now);
-        return has(cluster) ? Optional.of(this) : Optional.empty();
+        return Optional.of(this);
     }
 
     @Override
