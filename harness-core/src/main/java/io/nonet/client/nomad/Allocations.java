@@ -54,10 +54,10 @@ public final class Allocations {
      * The last results of the health checks of an allocation's services with provider {@code nomad}; empty until the client has run
      * one.
      */
-    public List<CheckResult> checks(String id) {
+    public List<AllocationCheck> checks(String id) {
         return List.copyOf(api.get("/v1/client/allocation/{allocation}/checks", id)
                 .send()
-                .mapOf(CheckResult.class)
+                .mapOf(AllocationCheck.class)
                 .values());
     }
 

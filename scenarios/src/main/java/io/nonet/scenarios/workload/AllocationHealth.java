@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.CheckResult;
+import io.nonet.client.nomad.AllocationCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -91,7 +91,7 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
         if (expected == 0 || !allocation.isRunning()) {
             return List.of();
         }
-        List<CheckResult> results = job.nomad().allocations().checks(allocation.id()).stream()
+        List<AllocationCheck> results = job.nomad().allocations().checks(allocation.id()).stream()
                 .filter(result -> !result.mode().equals("readiness"))
                 .toList();
         List<String> shortcomings = new ArrayList<>();

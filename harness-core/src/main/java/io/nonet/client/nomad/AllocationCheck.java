@@ -8,4 +8,4 @@ package io.nonet.client.nomad;
  * @param status {@code success}, {@code failure} or {@code pending}
  * @param output why it failed, or what was answered
  */
-public record CheckResult(String check, String service, String mode, String status, String output) {}
+public record AllocationCheck(String check, String service, String mode, String status, String output) {}
