@@ -11,6 +11,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -50,7 +51,7 @@ record FaultJournal(ClusterDirectory directory) {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (JsonProcessingException e) {
-            throw damaged(e.getOriginalMessage(), e);
+            throw damaged(FileErrors.reason(e), e);
         } catch (CharacterCodingException e) {
             throw damaged("not UTF-8", e);
         } catch (IOException e) {

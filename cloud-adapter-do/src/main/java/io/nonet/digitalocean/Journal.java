@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -44,7 +45,7 @@ record Journal(Path folder, Clock clock) {
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot write " + file + ": " + e,
+                    "Cannot write " + file + ": " + FileErrors.reason(e),
                     "Check the free disk space and who owns the folder; Nonet records every resource there before it creates it.",
                     e);
         }

@@ -15,6 +15,7 @@ import io.nonet.cluster.TopologyText;
 import io.nonet.digitalocean.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Subnet;
@@ -65,7 +66,8 @@ record LocalState(Path path) {
                     .filter(LocalState::exists)
                     .toList();
         } catch (IOException e) {
-            throw new EnvironmentUnusableException("Cannot list " + parent + ": " + e, "Check who owns it.", e);
+            throw new EnvironmentUnusableException(
+                    "Cannot list " + parent + ": " + FileErrors.reason(e), "Check who owns it.", e);
         }
     }
 

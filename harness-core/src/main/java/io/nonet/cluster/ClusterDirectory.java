@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -80,7 +81,7 @@ public record ClusterDirectory(Path path) {
             return List.of();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot read " + faults() + ": " + e,
+                    "Cannot read " + faults() + ": " + FileErrors.reason(e),
                     "Delete the file, then run nonet heal, which removes all faults.",
                     e);
         }
@@ -141,7 +142,8 @@ public record ClusterDirectory(Path path) {
             return launched;
         } catch (IOException | IllegalArgumentException | TopologyException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot read " + versions() + ", which has the cluster's versions after an upgrade: " + e,
+                    "Cannot read " + versions() + ", which has the cluster's versions after an upgrade: "
+                            + FileErrors.reason(e),
                     "Check who owns the file. nonet down still removes the cluster.",
                     e);
         }
@@ -159,7 +161,9 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(versions());
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot remove the files of an earlier cluster in " + path + ": " + e, "Remove it by hand.", e);
+                    "Cannot remove the files of an earlier cluster in " + path + ": " + FileErrors.reason(e),
+                    "Remove it by hand.",
+                    e);
         }
         writeCertificates(access);
     }
@@ -195,7 +199,8 @@ public record ClusterDirectory(Path path) {
                     "Without these files nobody can connect to the cluster's agents; if they are lost, launch the cluster again.",
                     e);
         } catch (IOException e) {
-            throw new EnvironmentUnusableException("Cannot read " + path + ": " + e, "Check who owns it.", e);
+            throw new EnvironmentUnusableException(
+                    "Cannot read " + path + ": " + FileErrors.reason(e), "Check who owns it.", e);
         }
     }
 

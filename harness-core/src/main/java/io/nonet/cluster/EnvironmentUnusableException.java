@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
 import java.io.IOException;
@@ -37,12 +38,15 @@ public final class EnvironmentUnusableException extends RuntimeException impleme
      */
     public static EnvironmentUnusableException unwritable(String action, IOException cause) {
         return new EnvironmentUnusableException(
-                "Cannot " + action + ": " + cause, "Check the free disk space and who owns the folder.", cause);
+                "Cannot " + action + ": " + FileErrors.reason(cause),
+                "Check the free disk space and who owns the folder.",
+                cause);
     }
 
     /** Says that a file or folder cannot be removed. */
     public static EnvironmentUnusableException unremovable(Path path, IOException cause) {
-        return new EnvironmentUnusableException("Cannot remove " + path + ": " + cause, "Remove it by hand.", cause);
+        return new EnvironmentUnusableException(
+                "Cannot remove " + path + ": " + FileErrors.reason(cause), "Remove it by hand.", cause);
     }
 
     @Override

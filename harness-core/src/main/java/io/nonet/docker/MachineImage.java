@@ -10,6 +10,7 @@ import com.github.dockerjava.api.model.Image;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.UnfinishedFile;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.io.BufferedReader;
@@ -44,6 +45,9 @@ final class MachineImage {
 
     /** The script's exit code for a wrong command line. */
     private static final int USAGE = 64;
+
+    /** The start of the line in which the build script says what to do about its failure. */
+    private static final String REMEDY = "  What to do: ";
 
     private MachineImage() {}
 
@@ -190,7 +194,7 @@ final class MachineImage {
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot build the machine image: " + e,
+                    "Cannot build the machine image: " + FileErrors.reason(e),
                     "Check that bash is installed, and that the folder for temporary files is writable and has free space.",
                     e);
         } catch (InterruptedException e) {
@@ -220,7 +224,9 @@ final class MachineImage {
         try (BufferedReader output = process.inputReader(UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 lines.add(line);
-                progress.accept(line);
+                if (!line.startsWith(REMEDY)) {
+                    progress.accept(line);
+                }
             }
             int exitCode = process.waitFor();
             if (exitCode != 0) {
@@ -235,12 +241,11 @@ final class MachineImage {
 
     /** The script's last two lines are the reason for its failure, and what to do. */
     private static EnvironmentUnusableException buildFailed(List<String> lines, int exitCode) {
-        String remedy = "  What to do: ";
         String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
-        if (lines.size() > 1 && last.startsWith(remedy)) {
+        if (lines.size() > 1 && last.startsWith(REMEDY)) {
             String reason = lines.get(lines.size() - 2).replaceFirst("^nonet: ", "");
             return new EnvironmentUnusableException(
-                    "Cannot build the machine image: " + reason + ".", last.substring(remedy.length()));
+                    "Cannot build the machine image: " + reason + ".", last.substring(REMEDY.length()));
         }
         return new EnvironmentUnusableException(
                 "Cannot build the machine image: "

@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
@@ -61,7 +62,7 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                     "Cannot read the topology " + config + " of " + test.getName()
                             + ": there is no such resource next to"
                             + " the class or, with a leading slash, on the classpath, and no readable file " + file
-                            + ": " + e,
+                            + ": " + FileErrors.reason(e),
                     "Correct config in @NonetTest.",
                     e);
         }

@@ -103,7 +103,8 @@ final class ObservationJson {
     /** Replaces Jackson's messages about missing fields and invalid values, which mention its settings and Java types. */
     private static JsonProcessingException readable(JsonNode json, JsonMappingException failure) {
         if (failure instanceof ValueInstantiationException && failure.getCause() != null) {
-            return new JsonParseException(null, failure.getCause().getMessage(), failure);
+            String message = failure.getCause().getMessage();
+            return new JsonParseException(null, message == null ? "a value is null" : message, failure);
         }
         JsonNode value = json;
         StringBuilder name = new StringBuilder();
@@ -112,9 +113,13 @@ final class ObservationJson {
             value = field == null ? value.path(part.getIndex()) : value.path(field);
             name.append(field == null ? "[" + part.getIndex() + "]" : name.isEmpty() ? field : "." + field);
         }
-        return name.isEmpty() || !(value.isMissingNode() || value.isNull())
-                ? failure
-                : new JsonParseException(null, "the field " + name + " is missing", failure);
+        if (name.isEmpty()) {
+            return failure;
+        }
+        String problem = value.isMissingNode() || value.isNull()
+                ? " is missing"
+                : " cannot be " + (value.isContainerNode() ? value.isArray() ? "this list" : "this object" : value);
+        return new JsonParseException(null, "the field " + name + problem, failure);
     }
 
     private static ObjectNode parse(String line) throws JsonProcessingException {

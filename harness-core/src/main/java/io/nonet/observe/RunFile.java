@@ -37,7 +37,7 @@ public final class RunFile implements ObservationListener, AutoCloseable {
             OwnerOnly.createFile(path);
             return new RunFile(path, new RandomAccessFile(path.toFile(), "rw"));
         } catch (IOException e) {
-            throw new RunFileException(path, "can't create the run file: " + e, e);
+            throw new RunFileException(path, "can't create the run file: " + FileErrors.reason(e), e);
         }
     }
 
@@ -67,7 +67,7 @@ public final class RunFile implements ObservationListener, AutoCloseable {
         try {
             file.close();
         } catch (IOException e) {
-            throw new RunFileException(path, "can't close the run file: " + e, e);
+            throw new RunFileException(path, "can't close the run file: " + FileErrors.reason(e), e);
         }
     }
 
@@ -77,7 +77,8 @@ public final class RunFile implements ObservationListener, AutoCloseable {
             length += line.length;
         } catch (IOException e) {
             removePartialLine(e);
-            throw new RunFileException(path, "can't write to the run file, is the disk full? " + e, e);
+            throw new RunFileException(
+                    path, "can't write to the run file, is the disk full? " + FileErrors.reason(e), e);
         }
     }
 

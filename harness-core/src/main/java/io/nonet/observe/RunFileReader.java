@@ -71,13 +71,16 @@ public final class RunFileReader {
         } catch (NoSuchFileException e) {
             throw new RunFileException(file, "there is no such run file", e);
         } catch (IOException e) {
-            throw new RunFileException(file, "can't read the run file: " + e, e);
+            throw new RunFileException(file, "can't read the run file: " + FileErrors.reason(e), e);
         }
     }
 
     private RunFileEnd read(Lines lines, ObservationListener listener) throws IOException {
         for (Optional<Lines.Line> next = lines.next(); next.isPresent(); next = lines.next()) {
             Lines.Line line = next.get();
+            if (finished && line.text().isBlank()) {
+                continue;
+            }
             number = line.number();
             TimedObservation<?> seen;
             try {
@@ -87,7 +90,7 @@ public final class RunFileReader {
                     return new RunFileEnd(number, true);
                 }
                 throw new RunFileException(
-                        file, number, "expected an observation in JSON, but " + e.getOriginalMessage(), e);
+                        file, number, "expected an observation in JSON, but " + FileErrors.reasonInLine(e), e);
             }
             requirePossible(seen);
             listener.seen(seen);
@@ -223,7 +226,8 @@ public final class RunFileReader {
             // Encoding it again is slow, so this happens only if there may have been an invalid byte.
             boolean utf8 = text.indexOf(REPLACEMENT) < 0
                     || Arrays.equals(text.getBytes(StandardCharsets.UTF_8), current.toByteArray());
-            return new Line(number, text, complete, utf8);
+            boolean marked = number == 1 && text.startsWith("\uFEFF");
+            return new Line(number, marked ? text.substring(1) : text, complete, utf8);
         }
 
         /**

@@ -55,7 +55,8 @@ public final class RunFolder {
             setLatest(runs, folder.path, Files::createSymbolicLink);
             return folder;
         } catch (IOException e) {
-            throw new RunFileException(runs.resolve(stem), "can't create the folder of the run: " + e, e);
+            throw new RunFileException(
+                    runs.resolve(stem), "can't create the folder of the run: " + FileErrors.reason(e), e);
         }
     }
 
@@ -115,7 +116,7 @@ public final class RunFolder {
             OwnerOnly.write(file, content);
             return file;
         } catch (IOException e) {
-            throw new RunFileException(file, "can't attach to the run: " + e, e);
+            throw new RunFileException(file, "can't attach to the run: " + FileErrors.reason(e), e);
         }
     }
 
@@ -141,7 +142,7 @@ public final class RunFolder {
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new RunFileException(path, "can't delete the run's attachments: " + e, e);
+            throw new RunFileException(path, "can't delete the run's attachments: " + FileErrors.reason(e), e);
         }
     }
 

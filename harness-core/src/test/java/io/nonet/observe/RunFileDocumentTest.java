@@ -1,6 +1,7 @@
 package io.nonet.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -57,9 +58,7 @@ class RunFileDocumentTest {
 
     @Test
     void hasAValidExampleOfEveryType(@TempDir Path folder) throws IOException {
-        int begin = document.indexOf("```json\n") + "```json\n".length();
-        String example = document.substring(begin, document.indexOf("```", begin));
-        Path file = Files.writeString(folder.resolve("run.json"), example);
+        Path file = Files.writeString(folder.resolve("run.json"), example());
 
         RecordedRun run = RunFileReader.read(file);
 
@@ -70,8 +69,30 @@ class RunFileDocumentTest {
         try (RunFile copy = RunFile.create(folder.resolve("copy.json"))) {
             run.observations().all().forEach(copy::seen);
         }
-        assertThat(folder.resolve("copy.json")).hasContent(example);
+        assertThat(folder.resolve("copy.json")).hasContent(example());
         assertThat(run.complete()).isTrue();
+    }
+
+    @Test
+    void theExampleOpensAfterAnEditorSavedIt(@TempDir Path folder) throws IOException {
+        String saved = "\uFEFF" + example().replace("\n", "\r\n") + "\r\n";
+
+        assertThat(RunFileReader.read(Files.writeString(folder.resolve("run.json"), saved))
+                        .complete())
+                .isTrue();
+    }
+
+    @Test
+    void aWrongValueInTheExampleIsNamed(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("run.json"), example().replace("\"outcome\":\"info\"", "\"outcome\":\"x\""));
+
+        assertThatThrownBy(() -> RunFileReader.read(file)).hasMessageEndingWith("the field outcome cannot be \"x\"");
+    }
+
+    private static String example() {
+        int begin = document.indexOf("```json\n") + "```json\n".length();
+        return document.substring(begin, document.indexOf("```", begin));
     }
 
     private static String fieldName(RecordComponent component) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.nonet.chaos.history.HistoryBuilder.Event;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observations;
 import io.nonet.observe.Outcome;
@@ -114,7 +115,7 @@ public final class Histories {
         } catch (AccessDeniedException e) {
             throw new HistoryException(file + ": you do not have permission to read it", e);
         } catch (IOException e) {
-            throw new HistoryException(file + ": cannot be read: " + e, e);
+            throw new HistoryException(file + ": cannot be read: " + FileErrors.reason(e), e);
         }
     }
 
@@ -172,7 +173,7 @@ public final class Histories {
                 return HistoryFile.json(request.value().orElse("null"));
             } catch (JsonProcessingException e) {
                 throw new HistoryException(
-                        file + ":" + line + ": value: expected JSON text, but " + e.getOriginalMessage(), e);
+                        file + ":" + line + ": value: expected JSON text, but " + FileErrors.reason(e), e);
             }
         }
 

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.chaos.history.HistoryBuilder.Event;
 import io.nonet.chaos.history.HistoryFile.Lines.Line;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.Freshness;
 import io.nonet.observe.Outcome;
 import java.nio.ByteBuffer;
@@ -107,7 +108,7 @@ final class HistoryFile {
             }
         } catch (JsonProcessingException e) {
             if (line.ended() || !isBeginning(text)) {
-                throw wrong(number, "expected a JSON object, but " + e.getOriginalMessage());
+                throw wrong(number, "expected a JSON object, but " + FileErrors.reasonInLine(e));
             }
             builder.cutOff(number);
         }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.nonet.observe.FileErrors;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ public final class ScheduleFile {
     private static String firstLine(JsonProcessingException failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         String words = cause instanceof JsonProcessingException json
-                ? json.getOriginalMessage()
+                ? FileErrors.reason(json)
                 : String.valueOf(cause.getMessage());
         // Jackson's own words name its settings.
         return words.lines()

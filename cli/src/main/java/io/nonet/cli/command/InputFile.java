@@ -1,5 +1,6 @@
 package io.nonet.cli.command;
 
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -20,7 +21,7 @@ public final class InputFile {
         } catch (CharacterCodingException e) {
             throw new WrongFileException("The file " + file + " is not a text file.", e);
         } catch (IOException e) {
-            throw new WrongFileException("Cannot read " + file + ": " + e, e);
+            throw new WrongFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);
         }
     }
 

@@ -7,6 +7,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.command.Terminal;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFileException;
 import io.nonet.reports.Comparison;
 import io.nonet.reports.KnownRuns;
@@ -98,7 +99,7 @@ public final class ReportCommand extends CliCommand {
             // Unlike Files.writeString, getBytes accepts half of a surrogate pair, which a log may contain.
             return Files.write(file, text.getBytes(UTF_8));
         } catch (IOException e) {
-            throw new WrongFileException("--output: cannot write " + file + ": " + e, e);
+            throw new WrongFileException("--output: cannot write " + file + ": " + FileErrors.reason(e), e);
         }
     }
 

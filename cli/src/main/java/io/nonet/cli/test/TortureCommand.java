@@ -22,6 +22,7 @@ import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.SoleUse;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -243,7 +244,9 @@ public final class TortureCommand extends ClusterCommand {
             Files.writeString(file, ScheduleFile.text(schedule));
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot write " + file + ": " + e, "Check that its folder exists and is writable.", e);
+                    "Cannot write " + file + ": " + FileErrors.reason(e),
+                    "Check that its folder exists and is writable.",
+                    e);
         }
     }
 

@@ -12,6 +12,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Owner;
 import io.nonet.digitalocean.api.ApiAccess;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -126,7 +127,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot open SSH tunnels from " + folder + ": " + e,
+                    "Cannot open SSH tunnels from " + folder + ": " + FileErrors.reason(e),
                     "Check the free disk space and who owns the folder.",
                     e);
         }

@@ -3,6 +3,7 @@ package io.nonet.digitalocean.ssh;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -59,7 +60,7 @@ public final class SshAccess implements AutoCloseable {
             hostKeys = new HostKeys(knownHosts, acceptNew);
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot read " + knownHosts + ": " + e,
+                    "Cannot read " + knownHosts + ": " + FileErrors.reason(e),
                     "Check who owns it; without it the machines cannot be verified.",
                     e);
         }
@@ -190,7 +191,7 @@ public final class SshAccess implements AutoCloseable {
                     return "";
                 } catch (IOException e) {
                     known.remove(host);
-                    return "its host key cannot be saved in " + file + ": " + e;
+                    return "its host key cannot be saved in " + file + ": " + FileErrors.reason(e);
                 }
             }
         }

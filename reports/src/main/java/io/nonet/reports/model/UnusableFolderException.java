@@ -1,8 +1,8 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.FileErrors;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
-import java.io.UncheckedIOException;
 
 /** A folder of runs, or a file in it, can't be read or written. The message says what to do about it. */
 public final class UnusableFolderException extends RuntimeException implements Judged {
@@ -22,14 +22,10 @@ public final class UnusableFolderException extends RuntimeException implements J
      *
      * @param problem what can't be done, and where
      * @param remedy what to do, as a sentence
-     * @param cause an {@link java.io.IOException} or {@link UncheckedIOException}
+     * @param cause an {@link java.io.IOException} or {@link java.io.UncheckedIOException}
      */
     public UnusableFolderException(String problem, String remedy, Exception cause) {
-        super(problem + ": " + reason(cause) + "\n  What to do: " + remedy, cause);
-    }
-
-    private static String reason(Exception cause) {
-        return cause instanceof UncheckedIOException ? String.valueOf(cause.getMessage()) : cause.toString();
+        super(problem + ": " + FileErrors.reason(cause) + "\n  What to do: " + remedy, cause);
     }
 
     @Override

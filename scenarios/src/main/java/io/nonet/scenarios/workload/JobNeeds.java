@@ -11,6 +11,7 @@ import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -194,7 +195,8 @@ public record JobNeeds(
         try (var archive = FileArchive.ofFolder(folder)) {
             machine.unpack(archive, target);
         } catch (IOException e) {
-            throw new JobFileException("Cannot copy folder " + folder + " into a host volume: " + e.getMessage(), e);
+            throw new JobFileException(
+                    "Cannot copy folder " + folder + " into a host volume: " + FileErrors.reason(e), e);
         }
     }
 

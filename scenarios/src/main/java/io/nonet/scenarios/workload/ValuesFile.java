@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.Json;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ final class ValuesFile {
         try {
             return TextDecoder.decode(Files.readAllBytes(file));
         } catch (IOException e) {
-            throw new JobFileException("Cannot read " + file + ": " + e, e);
+            throw new JobFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);
         }
     }
 }
