@@ -14,6 +14,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
@@ -119,7 +120,7 @@ public record JobFile(
         } catch (CharacterCodingException e) {
             throw new JobFileException(file + ": expected a job in HCL, found a binary file", e);
         } catch (IOException e) {
-            throw new JobFileException("Cannot read the job file " + file + ": " + e, e);
+            throw new JobFileException("Cannot read the job file " + file + ": " + FileErrors.reason(e), e);
         }
     }
 
@@ -195,6 +196,7 @@ public record JobFile(
     /** The values that were given for the job, line by line, since logs show a text of several lines that way. */
     List<String> secrets() {
         List<String> values = new ArrayList<>(variables.values());
+        values.addAll(environment().values());
         for (Path file : variableFiles) {
             TEXT_VALUE.matcher(ValuesFile.text(file)).results().forEach(text -> values.add(text.group(1)));
         }
@@ -207,6 +209,13 @@ public record JobFile(
                 .map(String::strip)
                 .filter(line -> line.length() >= SHORTEST_SECRET)
                 .toList();
+    }
+
+    /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
+    private Map<String, String> environment() {
+        Map<String, String> found = new HashMap<>(System.getenv());
+        found.keySet().removeIf(variable -> path.isEmpty() || !variable.startsWith("NOMAD_VAR_"));
+        return found;
     }
 
     /** Only the file's name: its text and its variables may hold secrets. */
@@ -240,7 +249,7 @@ public record JobFile(
         } catch (JsonProcessingException e) {
             throw new JobFileException(
                     name + ": expected a job in JSON, found a syntax error at line "
-                            + e.getLocation().getLineNr() + ": " + e.getOriginalMessage(),
+                            + e.getLocation().getLineNr() + ": " + FileErrors.reason(e),
                     e);
         }
     }
@@ -264,14 +273,8 @@ public record JobFile(
     private List<MachineFile> machineFiles(String folder, String fileName) {
         List<MachineFile> files = new ArrayList<>();
         StringBuilder run = new StringBuilder("cd ").append(folder).append("/job || exit\n");
-        path.ifPresent(file -> {
-            files.addAll(filesBeside(file, hcl, folder + "/job/"));
-            System.getenv().forEach((variable, value) -> {
-                if (variable.startsWith("NOMAD_VAR_")) {
-                    run.append("export ").append(quoted(variable + "=" + value)).append('\n');
-                }
-            });
-        });
+        path.ifPresent(file -> files.addAll(filesBeside(file, hcl, folder + "/job/")));
+        environment().forEach((variable, value) -> run.append("export " + quoted(variable + "=" + value) + "\n"));
         files.add(new MachineFile(folder + "/job/" + fileName, hcl, 0600));
         run.append("exec nomad job run -output");
         int number = 0;
@@ -356,7 +359,8 @@ public record JobFile(
                 }
             });
         } catch (IOException e) {
-            throw new JobFileException("Cannot read the files in the folder of " + jobFile + ": " + e, e);
+            throw new JobFileException(
+                    "Cannot read the files in the folder of " + jobFile + ": " + FileErrors.reason(e), e);
         }
         return found;
     }
