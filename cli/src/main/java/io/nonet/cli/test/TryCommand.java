@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
             "Runs a job file on a new cluster, which is removed afterwards. Disturbs the job in one way"
-                    + " after another while clients send requests to its service, and prints a table of what it"
+                    + " after another while clients send requests to its services, and prints a table of what it"
                     + " survived. For the rest it prints the lines to add to the file; run the command again to"
                     + " verify them.",
             "Exit codes: 0 survived, 1 not survived, 2 inconclusive, 3 unsupported environment."
@@ -68,13 +68,14 @@ public final class TryCommand extends CliCommand {
     @Option(
             names = "--request",
             paramLabel = "'GET /PATH'",
-            description = "The request that clients send to the job's service. Default: the request of its HTTP check.")
+            description =
+                    "The request that clients send to the job's first service, or to --service. Default: the request of its HTTP check.")
     private @Nullable String request;
 
     @Option(
             names = "--service",
             paramLabel = "NAME",
-            description = "The service that gets the requests. Default: the first one with an HTTP check.")
+            description = "The only service that gets requests. Default: each one with an HTTP check, up to four.")
     private @Nullable String service;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")

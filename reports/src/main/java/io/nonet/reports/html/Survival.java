@@ -30,11 +30,11 @@ public final class Survival {
         };
     }
 
-    /** Such as {@code 4 of 812}; a dash if no requests were sent. */
+    /** Such as {@code 4 of 812}, or {@code none sent}; a dash if the disturbance had no effect. */
     public static String requests(JobTried tried) {
         return tried.requests()
                 .map(all -> tried.failedRequests().orElse(0) + " of " + all)
-                .orElse(NONE);
+                .orElse(survived(tried) || tried.verdict() == Verdict.FAILED ? "none sent" : NONE);
     }
 
     /** Such as {@code 1.3 s}; a dash if it is not known. */

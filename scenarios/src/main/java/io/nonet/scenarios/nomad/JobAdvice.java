@@ -65,6 +65,7 @@ final class JobAdvice {
                     "migrate",
                     "Move one instance at a time. Instances stopped before their replacements were healthy.",
                     (symptoms, group, job) -> symptoms.disturbance() == DRAINED_CLIENT
+                            && !isSystem(job)
                             && symptoms.failedDuringStop()
                             && stopsTooEarly(policy("Migrate", group, job)),
                     """
@@ -76,6 +77,7 @@ final class JobAdvice {
                     "update",
                     "Start a canary first. Old instances stopped before new ones were healthy.",
                     (symptoms, group, job) -> symptoms.disturbance() == ROLLING_UPDATE
+                            && !isSystem(job)
                             && symptoms.failedDuringStop()
                             && (stopsTooEarly(policy("Update", group, job)) || symptoms.instances() == 1)
                             && policy("Update", group, job).path("Canary").asInt() == 0,
@@ -116,6 +118,7 @@ final class JobAdvice {
                                     || symptoms.disturbance() == KILLED_TASK)
                             && (symptoms.silent() || symptoms.failedDuringStop())
                             && symptoms.instances() == 1
+                            && !isSystem(job)
                             && group.path("Count").asInt(1) == 1,
                     "count = 2"));
 
@@ -159,12 +162,37 @@ final class JobAdvice {
 
     static List<Advice> of(Symptoms symptoms, JobSpec spec) {
         JsonNode job = spec.json();
-        return job.path("TaskGroups")
-                .valueStream()
-                .flatMap(group -> RULES.stream()
-                        .filter(rule -> rule.condition().holds(symptoms, group, job))
-                        .map(rule -> new Advice(rule.stanza(), rule.why(), lines(rule, group, symptoms))))
-                .toList();
+        Stream<Advice> forGroups = job.path("TaskGroups").valueStream().flatMap(group -> RULES.stream()
+                .filter(rule -> rule.condition().holds(symptoms, group, job))
+                .map(rule -> new Advice(rule.stanza(), rule.why(), lines(rule, group, symptoms))));
+        return Stream.concat(forGroups, forSystemJob(symptoms, spec).stream()).toList();
+    }
+
+    /** System jobs have no deployments and no canaries. Nomad reads only the job's own {@code update} block, not those of its groups. */
+    private static Optional<Advice> forSystemJob(Symptoms symptoms, JobSpec spec) {
+        JsonNode update = spec.json().path("Update");
+        boolean oneByOne = update.isObject() && update.path("MaxParallel").asInt(1) == 1;
+        if (!isSystem(spec.json())
+                || symptoms.disturbance() != ROLLING_UPDATE
+                || !symptoms.failedDuringStop()
+                || oneByOne) {
+            return Optional.empty();
+        }
+        return Optional.of(new Advice(
+                "update",
+                "Update one client at a time. Nomad stopped several instances at once. In a system job, the block works only"
+                        + " outside the groups.",
+                """
+                job "%s" {
+                  update {
+                    max_parallel = 1
+                    stagger      = "30s"
+                  }
+                }""".formatted(spec.id())));
+    }
+
+    private static boolean isSystem(JsonNode job) {
+        return job.path("Type").asText().equals("system");
     }
 
     /** Advice for a job that survived: if no request failed while instances stopped, that may be luck. */

@@ -17,19 +17,24 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.nomad.JobAdvice.Symptoms;
 import io.nonet.scenarios.nomad.JobDisturbance.Kind;
-import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.nomad.JobProblems.Requests;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.MachineProcess;
+import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadStory;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -50,11 +55,16 @@ final class JobTrial implements ClusterStory {
 
     private final JobDisturbance disturbance;
     private final Story story;
-    private final Optional<ServiceTraffic> traffic;
-    private final int instances;
+    private final PlannedJob planned;
+    private final Map<ServicePage, ServiceTraffic> traffic;
     private final long begin;
     /** The allocations that ran before the disturbance. */
     private final List<Allocation> before;
+
+    /** Services whose health says nothing: requests judge them, or they were down before the disturbance. */
+    private final Set<String> unwatched;
+
+    private final Outages outages = new Outages();
 
     /** What shows that the disturbance took effect. */
     private Optional<String> evidence = Optional.empty();
@@ -63,28 +73,25 @@ final class JobTrial implements ClusterStory {
     /** When allocations were last missing or unhealthy, on the timeline; 0 if they never were. */
     private volatile long lastUnhealthy;
 
-    /**
-     * @param count the expected number of allocations
-     * @param traffic clients that send requests to the job's service all the time; empty if there is no path to request
-     * @param instances the number of that service's instances; 0 without traffic
-     */
+    /** @param traffic the clients that request these pages all the time */
     JobTrial(
             JobDisturbance disturbance,
             Story story,
             Random random,
+            PlannedJob planned,
             RunningJob job,
-            int count,
-            Optional<ServiceTraffic> traffic,
-            int instances) {
+            Map<ServicePage, ServiceTraffic> traffic) {
         this.disturbance = disturbance;
         this.story = story;
         this.random = random;
+        this.planned = planned;
         this.job = job;
-        this.count = count;
+        this.count = planned.count();
         this.traffic = traffic;
-        this.instances = instances;
         this.begin = now();
         this.before = job.running();
+        this.unwatched = new HashSet<>(job.servicesDown());
+        traffic.keySet().forEach(page -> unwatched.add(page.service()));
     }
 
     @Override
@@ -101,7 +108,7 @@ final class JobTrial implements ClusterStory {
     JobTried run() {
         List<String> errors = new ArrayList<>();
         Optional<Duration> recoveryTime = Optional.empty();
-        try (var polling = RepeatedWork.start(PAUSE, List.of(this::checkHealth))) {
+        try (var polling = RepeatedWork.start(PAUSE, List.of(this::checkHealth, this::checkServices))) {
             try {
                 disturbance.run(this);
             } catch (RuntimeException | AssertionError e) {
@@ -177,13 +184,17 @@ final class JobTrial implements ClusterStory {
     /** Waits until enough requests were answered, for at most 20 s. If none was, the trial's result shows it. */
     void letClientsAsk() {
         long since = now();
-        traffic.ifPresent(clients -> step("let clients send requests", () -> {
+        if (traffic.isEmpty()) {
+            return;
+        }
+        step("let clients send requests", () -> {
             try {
-                await("answers", SOON).until(() -> clients.answersSince(since) >= WorkloadStory.ENOUGH_ANSWERS);
+                await("answers", SOON).until(() -> traffic.values().stream()
+                        .allMatch(clients -> clients.answersSince(since) >= WorkloadStory.ENOUGH_ANSWERS));
             } catch (ConditionTimeoutException e) {
                 return;
             }
-        }));
+        });
     }
 
     /** How long a job may take to start: as long as its file allows, but at least as long as a recovery. */
@@ -234,6 +245,16 @@ final class JobTrial implements ClusterStory {
         }
     }
 
+    private void checkServices() {
+        try {
+            Set<String> down = new HashSet<>(job.servicesDown());
+            down.removeAll(unwatched);
+            outages.saw(down, now());
+        } catch (ClientException e) {
+            // Not answered: unknown, so no change.
+        }
+    }
+
     /** The result of a disturbance that failed before it took effect. */
     private JobTried withoutEffect(Throwable cause) {
         Verdict verdict = cause instanceof Judged judged && judged.verdict() != Verdict.FAILED
@@ -253,46 +274,69 @@ final class JobTrial implements ClusterStory {
 
     private JobTried result(List<String> errors, Optional<Duration> recoveryTime, List<String> leftovers) {
         long end = now();
-        JobProblems problems = new JobProblems(
-                disturbance,
-                traffic.stream()
-                        .flatMap(clients -> clients.requests().stream())
+        List<Requests> services = new ArrayList<>();
+        traffic.forEach((page, clients) -> services.add(new Requests(
+                page,
+                clients.requests().stream()
                         .filter(request -> request.startNanos() >= begin)
                         .toList(),
-                traffic.map(clients -> clients.longestSilence(begin, end)),
-                !job.runningIds().equals(before.stream().map(Allocation::id).collect(toSet())),
-                leftovers);
+                clients.longestSilence(begin, end))));
+        boolean replaced =
+                !job.runningIds().equals(before.stream().map(Allocation::id).collect(toSet()));
+        JobProblems problems = new JobProblems(disturbance, services, outages.longest(), replaced, leftovers);
         List<String> failures =
                 Stream.concat(errors.stream(), problems.messages().stream()).toList();
         return new JobTried(
                 disturbance.label(),
                 failures.isEmpty() ? Verdict.PASSED : Verdict.FAILED,
                 failures.isEmpty() ? evidence.orElseThrow() : String.join("\n", failures),
-                traffic.map(clients -> problems.requests().size()),
-                traffic.map(clients -> problems.failed().size()),
-                problems.silence(),
+                services.stream().map(service -> service.all().size()).reduce(Integer::sum),
+                services.stream().map(service -> service.failed().size()).reduce(Integer::sum),
+                services.stream().map(Requests::silence).max(Comparator.naturalOrder()),
                 recoveryTime,
                 leftovers,
-                failures.isEmpty()
-                        ? JobAdvice.forSurvivor(disturbance, instances, job.spec())
-                        : advice(problems, recoveryTime.isPresent()));
+                advice(problems, recoveryTime.isPresent()));
     }
 
+    /** Advice for the groups of each service, by how it fared; then for the whole job, by whether it recovered. */
     private List<Advice> advice(JobProblems problems, boolean recovered) {
+        List<Advice> advice = new ArrayList<>();
+        for (Requests requests : problems.services()) {
+            String service = requests.page().service();
+            advice.addAll(
+                    requests.problems(disturbance).isEmpty()
+                            ? JobAdvice.forSurvivor(disturbance, planned.instances(service), planned.groupsOf(service))
+                            : advice(service, requests.failed().size(), requests.silence()));
+        }
+        problems.forbiddenOutages().forEach((service, outage) -> advice.addAll(advice(service, 1, outage)));
+        Symptoms ofJob = new Symptoms(disturbance, 0, false, recovered, 0, false, Optional.empty());
+        advice.addAll(JobAdvice.of(ofJob, job.spec()));
+        return advice.stream().distinct().toList();
+    }
+
+    private List<Advice> advice(String service, int failedRequests, Duration silence) {
+        JobSpec groups = planned.groupsOf(service);
+        List<String> names = groups.json()
+                .path("TaskGroups")
+                .valueStream()
+                .map(group -> group.path("Name").asText())
+                .toList();
+        List<Allocation> own =
+                before.stream().filter(one -> names.contains(one.taskGroup())).toList();
         Symptoms symptoms = new Symptoms(
                 disturbance,
-                problems.failed().size(),
-                problems.isSilentTooLong(),
-                recovered,
-                instances,
-                before.stream().map(Allocation::nodeName).distinct().count() == 1,
-                killedTask());
-        return JobAdvice.of(symptoms, job.spec());
+                failedRequests,
+                JobProblems.isTooLong(silence),
+                true,
+                planned.instances(service),
+                own.stream().map(Allocation::nodeName).distinct().count() == 1,
+                killedTask(own));
+        return JobAdvice.of(symptoms, groups);
     }
 
     /** A task that Nomad told to stop, and then killed since it was still running. */
-    private Optional<String> killedTask() {
-        return before.stream()
+    private Optional<String> killedTask(List<Allocation> allocations) {
+        return allocations.stream()
                 .flatMap(allocation -> Task.of(job.nomad(), allocation.id()).stream())
                 .filter(task -> task.stopRequestedAt().isPresent()
                         && task.lastDetails("Terminated")
@@ -328,50 +372,5 @@ final class JobTrial implements ClusterStory {
                         .map(process -> "process " + process.id() + " on " + node.name()
                                 + " still runs, but its task has ended"));
         return Stream.concat(services, processes).toList();
-    }
-
-    /**
-     * What went wrong with a job while it was disturbed.
-     *
-     * @param requests the clients' requests in that time
-     * @param silence the longest time without a good answer; empty if the job had no clients
-     * @param replaced whether other allocations run now than before
-     * @param leftovers services and processes of ended allocations
-     */
-    record JobProblems(
-            JobDisturbance disturbance,
-            List<Answered> requests,
-            Optional<Duration> silence,
-            boolean replaced,
-            List<String> leftovers) {
-        /** A client waits 3 s for an answer, and then tries another instance. 2 s more are for a busy machine. */
-        private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3 + 2);
-
-        List<Answered> failed() {
-            return requests.stream().filter(Answered::isFailure).toList();
-        }
-
-        boolean isSilentTooLong() {
-            return silence.filter(time -> time.compareTo(LONGEST_SILENCE) > 0).isPresent();
-        }
-
-        /** One message for each problem; empty if the job survived. */
-        List<String> messages() {
-            List<String> messages = new ArrayList<>();
-            List<Answered> failed = failed();
-            if (disturbance.kind() != Kind.CRASH && !failed.isEmpty()) {
-                messages.add("%d of %d requests failed, the first %s"
-                        .formatted(failed.size(), requests.size(), failed.get(0)));
-            }
-            if (isSilentTooLong()) {
-                messages.add("no client got an answer for %.1f s"
-                        .formatted(silence.orElseThrow().toMillis() / 1e3));
-            }
-            if (disturbance.kind() == Kind.INDIRECT && replaced) {
-                messages.add("Nomad replaced allocations although the fault did not affect them");
-            }
-            messages.addAll(leftovers);
-            return messages;
-        }
     }
 }

@@ -19,11 +19,14 @@ import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServicePage;
+import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.WorkloadStory;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@link JobSettings} reads the job file and what was given for it, {@link PlannedJob} checks the job and sets up what it needs, {@link
  * RunningJob} asks Nomad and Consul how the job is doing, and {@link StartWatch} reports tasks that fail while it starts.
  *
- * <p>If a service of the job has an HTTP check, clients send requests to it while a client is drained. No request may fail. Only if the
+ * <p>Clients send requests to the services with an HTTP check while a client is drained. No request may fail. Only if a
  * service has a single instance, failures are counted but allowed: Nomad stops it before the replacement runs.
  */
 @NonetTest
@@ -56,8 +59,8 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                     + " before it stops the task, so that clients stop using it in time.";
 
     @Test
-    @DisplayName("your job survives a killed task and a drained client")
-    void survivesAKilledTaskAndADrainedClient() {
+    @DisplayName("your job survives a killed task and a drain, or completes its work")
+    void survivesOrCompletes() {
         JobFile file = JobSettings.read().orElseGet(() -> JobFile.shipped("web"));
         PlannedJob planned = step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, file));
         if (planned.endsByItself()) {
@@ -69,13 +72,14 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
             awaitHealthy(started, planned.count(), new JobTimes(started.spec()).look(), watch(started)::look);
             return started;
         });
-        planned.warnings(planned.page()).forEach(story::warn);
+        List<ServicePage> pages = planned.pages(Optional.empty(), Optional.empty());
+        planned.warnings(pages).forEach(story::warn);
         if (job.services().isEmpty()) {
             disturbAndCheckOverlap(job, planned.count(), () -> drainAClient(job, planned.count()));
             return;
         }
         try (var workload = WorkloadStory.begin(cluster, story)) {
-            disturbAndCheckOverlap(job, planned.count(), () -> drainUnderTraffic(workload, job, planned));
+            disturbAndCheckOverlap(job, planned.count(), () -> drainUnderTraffic(workload, job, planned, pages));
         }
     }
 
@@ -121,29 +125,39 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     }
 
     /** Clients start only now: requests may fail when a task is killed, but not during a drain if there is another instance. */
-    private void drainUnderTraffic(WorkloadStory workload, RunningJob job, PlannedJob planned) {
-        Optional<ServicePage> page = planned.page();
-        if (page.isEmpty()) {
+    private void drainUnderTraffic(
+            WorkloadStory workload, RunningJob job, PlannedJob planned, List<ServicePage> pages) {
+        if (pages.isEmpty()) {
             measure("requests", 0, "requests");
-            drainAClient(job, planned.count());
-            return;
         }
-        try (var traffic = workload.askFor(page.get())) {
-            boolean mayFail = page.get().instances() == 1;
-            if (!mayFail) {
-                traffic.awaitAnswers();
-                premise("no request failed before the drain", () -> assertThat(
-                                traffic.failures().stream().limit(FAILURES_SHOWN))
-                        .as("failed requests")
-                        .isEmpty());
-            }
+        Map<ServicePage, ServiceTraffic> traffic = new LinkedHashMap<>();
+        try {
+            pages.forEach(page -> traffic.put(page, workload.askFor(page)));
+            traffic.forEach(this::requireNoFailuresYet);
             drainAClient(job, planned.count());
-            workload.enoughAnswers("at the end", traffic, now());
-            if (mayFail) {
-                workload.someMayHaveFailed("there is only one instance", traffic);
-            } else {
-                workload.noneFailed("", traffic, JobAdvice.delaysShutdown(job.spec()) ? "" : SHUTDOWN_DELAY);
-            }
+            long drained = now();
+            traffic.values().forEach(clients -> workload.enoughAnswers("at the end", clients, drained));
+            traffic.forEach((page, clients) -> {
+                String prefix = page.equals(pages.get(0)) ? "" : page.service() + "-";
+                if (page.instances() == 1) {
+                    workload.someMayHaveFailed(prefix, page.service() + " has only one instance", clients);
+                } else {
+                    boolean delays = JobAdvice.delaysShutdown(planned.groupsOf(page.service()));
+                    workload.noneFailed(prefix, clients, delays ? "" : SHUTDOWN_DELAY);
+                }
+            });
+        } finally {
+            traffic.values().forEach(ServiceTraffic::close);
+        }
+    }
+
+    private void requireNoFailuresYet(ServicePage page, ServiceTraffic traffic) {
+        if (page.instances() > 1) {
+            traffic.awaitAnswers();
+            premise("no request failed before the drain", () -> assertThat(
+                            traffic.failures().stream().limit(FAILURES_SHOWN))
+                    .as("failed requests to %s", page.service())
+                    .isEmpty());
         }
     }
 

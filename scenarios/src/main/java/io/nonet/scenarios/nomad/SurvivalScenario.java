@@ -2,7 +2,6 @@ package io.nonet.scenarios.nomad;
 
 import static io.nonet.scenarios.nomad.JobTrial.RECOVERY_TIMEOUT;
 
-import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -12,7 +11,6 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.NomadConsulComparison;
@@ -22,7 +20,9 @@ import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -31,12 +31,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Disturbs the user's job in one way after the other while clients send requests to its service. If the job does not survive, advises what
+ * Disturbs the user's job in one way after the other while clients send requests to its services. If the job does not survive, advises what
  * to change in its file.
  *
  * <p>System properties: {@link JobSettings} reads the job. {@code nonet.job.against} lists the disturbances, see {@link
  * JobDisturbance#chosen}. {@code nonet.job.request} is the clients' request, such as {@code GET /health}, and {@code
- * nonet.job.service} the service that gets it.
+ * nonet.job.service} the only service that gets requests.
  *
  * <p>For each disturbance a {@link JobTrial} disturbs the job, waits for its recovery and judges it; {@link JobAdvice} adds the advice.
  */
@@ -54,29 +54,31 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
         List<JobDisturbance> disturbances = JobDisturbance.chosen(System.getProperty("nonet.job.against", "")).stream()
                 .filter(disturbance -> disturbance.appliesTo(planned.spec()))
                 .toList();
+        List<ServicePage> pages = planned.pages(
+                Optional.ofNullable(System.getProperty("nonet.job.service")),
+                Optional.ofNullable(System.getProperty("nonet.job.request"))
+                        .map(get -> get.replaceFirst("^GET\\s+", "")));
         List<JobTried> results = new ArrayList<>();
         // Records each change of an allocation. Mismatches are not checked here, but by own-job.
         NomadConsulComparison comparison = NomadConsulComparison.watch(cluster);
         try (comparison) {
             RunningJob job = runAndAwaitHealthy(planned);
-            Optional<ServicePage> page = page(planned, job);
-            planned.warnings(page).forEach(story::warn);
-            Optional<ServiceTraffic> traffic =
-                    page.map(asked -> ServiceTraffic.discovering(cluster, asked.service(), asked.path()));
-            int instances = page.map(ServicePage::instances).orElse(0);
+            planned.warnings(pages).forEach(story::warn);
+            Map<ServicePage, ServiceTraffic> traffic = new LinkedHashMap<>();
             try {
-                traffic.ifPresent(this::requireAnswers);
+                pages.forEach(
+                        page -> traffic.put(page, ServiceTraffic.discovering(cluster, page.service(), page.path())));
+                traffic.forEach(this::requireAnswers);
                 for (JobDisturbance disturbance : disturbances) {
                     step(
                             "prepare the job for " + disturbance.label(),
                             () -> restartUnlessHealthy(job, planned.count()));
-                    JobTried result =
-                            new JobTrial(disturbance, story, random, job, planned.count(), traffic, instances).run();
+                    JobTried result = new JobTrial(disturbance, story, random, planned, job, traffic).run();
                     cluster.timeline().record(result);
                     results.add(result);
                 }
             } finally {
-                traffic.ifPresent(ServiceTraffic::close);
+                traffic.values().forEach(ServiceTraffic::close);
             }
         }
         judge(results);
@@ -94,43 +96,16 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
                 job, count, JobTrial.startLimit(job.spec()), new JobTimes(job.spec()).look(), beforeEachCheck);
     }
 
-    /**
-     * The clients' request: as set by the user, or else that of a health check; empty without both.
-     *
-     * @throws JobFileException if the job does not have the service that the user's settings need
-     */
-    private Optional<ServicePage> page(PlannedJob planned, RunningJob job) {
-        String request = System.getProperty("nonet.job.request");
-        Optional<String> chosen = Optional.ofNullable(System.getProperty("nonet.job.service"));
-        if (chosen.isPresent() && !job.services().contains(chosen.get())) {
-            throw new JobFileException("--service: expected one of the job's services in Consul, " + job.services()
-                    + ", found " + chosen.get());
-        }
-        Optional<ServicePage> ofCheck = planned.pages().stream()
-                .filter(page -> chosen.map(page.service()::equals).orElse(true))
-                .findFirst();
-        if (request == null) {
-            return ofCheck;
-        }
-        String service = chosen.or(() -> ofCheck.map(ServicePage::service))
-                .or(() -> job.services().stream().findFirst())
-                .orElseThrow(() -> new JobFileException(
-                        "Cannot send " + request + ": job " + job.id() + " registers no service in Consul"));
-        List<ServiceInstance> passing = await("an instance of " + service, SOON)
-                .until(() -> cluster.consul().health().service(service), found -> !found.isEmpty());
-        return Optional.of(new ServicePage(service, request.replaceFirst("^GET\\s+", ""), passing.size()));
-    }
-
-    private void requireAnswers(ServiceTraffic traffic) {
-        premise("the job's service answers requests", () -> {
+    private void requireAnswers(ServicePage page, ServiceTraffic traffic) {
+        premise("service " + page.service() + " answers requests for " + page.path(), () -> {
             try {
                 await("answers", SOON).until(() -> traffic.answersSince(0) > 10);
             } catch (ConditionTimeoutException e) {
                 List<Answered> failures = traffic.failures();
                 String first = failures.isEmpty() ? "" : ", the first " + failures.get(0);
                 throw new AssertionError(
-                        "%d of %d requests failed%s. Use --request 'GET /path' for another path."
-                                .formatted(failures.size(), traffic.requests().size(), first),
+                        "%d of %d requests failed%s. Use --service %s --request 'GET /path' for another path."
+                                .formatted(failures.size(), traffic.requests().size(), first, page.service()),
                         e);
             }
         });

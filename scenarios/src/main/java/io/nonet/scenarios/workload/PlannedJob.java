@@ -39,6 +39,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
     private static final int MAX_PER_PROCESSOR = 150;
 
+    /** Each gets ninety requests a second. With many more, two cores would answer too late through no fault of the job. */
+    private static final int MAX_REQUESTED_SERVICES = 4;
+
     private static final Duration PULL_TIMEOUT = Duration.ofMinutes(2);
 
     /** Error messages of Docker when a registry requires a login. */
@@ -103,7 +106,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
     static void requireLongRunning(JobFile file, JobSpec spec) {
         if (spec.type().endsWith("batch")) {
             throw new JobFileException("%s: job %s has type %s and ends by itself; expected type service or system"
-                    .formatted(file.name(), spec.id(), spec.type()));
+                            .formatted(file.name(), spec.id(), spec.type())
+                    + "\n  What to do: test it with nonet scenario run own-job --job FILE");
         }
     }
 
@@ -350,38 +354,91 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
 
     /** The same for each service that has such a check. */
     public List<ServicePage> pages() {
-        List<JobService> services = JobService.inConsul(spec);
-        return services.stream()
-                .flatMap(service -> service.requestPath().stream()
-                        .map(path -> new ServicePage(service.name(), path, instances(service.name(), services))))
-                .toList();
+        Map<String, ServicePage> byName = new LinkedHashMap<>();
+        for (JobService service : JobService.inConsul(spec)) {
+            service.requestPath()
+                    .map(path -> page(service.name(), path))
+                    .filter(page -> page.instances() > 0)
+                    .ifPresent(page -> byName.putIfAbsent(page.service(), page));
+        }
+        return List.copyOf(byName.values());
     }
 
-    /** A warning for each service that gets no requests, if clients request only this page. Its outages go unnoticed. */
-    public List<String> warnings(Optional<ServicePage> asked) {
-        Stream<String> inConsul = JobService.inConsul(spec).stream()
+    /**
+     * What clients request while the job is disturbed: without a choice of the user, the pages of the first four services that have one.
+     *
+     * @param service the only service to request
+     * @param path instead of the check's path. It is for the chosen service, or else for the first; others keep their checks' paths
+     * @throws JobFileException if the job has no service that fits
+     */
+    public List<ServicePage> pages(Optional<String> service, Optional<String> path) {
+        List<String> names = JobService.inConsul(spec).stream()
+                .filter(one -> !one.hasVariableInName())
                 .map(JobService::name)
                 .distinct()
-                .filter(name -> !asked.map(ServicePage::service).equals(Optional.of(name)))
-                .map(name -> untested(name)
-                        + (asked.isPresent()
-                                ? "only one service does. Choose it with nonet try --service " + name + "."
-                                : "it has no plain HTTP check. Name a path with nonet try --request 'GET /path'."));
+                .toList();
+        if (service.isPresent() && !names.contains(service.get())) {
+            throw new JobFileException(
+                    "--service: expected one of the job's services in Consul, " + names + ", found " + service.get());
+        }
+        List<ServicePage> pages = new ArrayList<>(pages());
+        service.ifPresent(name -> pages.removeIf(page -> !page.service().equals(name)));
+        if (path.isPresent()) {
+            String name = service.or(() -> page().map(ServicePage::service))
+                    .or(() -> names.stream().findFirst())
+                    .orElseThrow(() -> new JobFileException("Cannot request " + path.get() + ": job " + spec.id()
+                            + " registers no service with a fixed name in Consul"));
+            pages.removeIf(page -> page.service().equals(name));
+            pages.add(0, page(name, path.get()));
+        }
+        return pages.stream().limit(MAX_REQUESTED_SERVICES).toList();
+    }
+
+    /** The job with only the groups that register this service. */
+    public JobSpec groupsOf(String service) {
+        Set<String> groups = registrations(service).map(JobService::group).collect(Collectors.toSet());
+        return spec.with(job -> job.withArray("TaskGroups").removeIf(group -> !groups.contains(text(group, "Name"))));
+    }
+
+    /** A warning for each service that gets no requests if clients request these pages. Its short outages go unnoticed. */
+    public List<String> warnings(List<ServicePage> asked) {
+        Stream<String> inConsul = JobService.inConsul(spec).stream()
+                .filter(service ->
+                        asked.stream().noneMatch(page -> page.service().equals(service.name())))
+                .map(service -> untested(service.name()) + whyNotAsked(service));
         Stream<String> inNomad = JobService.inNomad(spec).stream()
-                .map(service -> untested(service.name()) + "clients find services only in Consul.")
-                .distinct();
-        return Stream.concat(inConsul, inNomad).toList();
+                .map(service -> untested(service.name()) + "clients find services only in Consul.");
+        return Stream.concat(inConsul, inNomad).distinct().toList();
+    }
+
+    private String whyNotAsked(JobService service) {
+        if (service.hasVariableInName()) {
+            return "only the Nomad clients know its full name.";
+        }
+        String choose = "nonet try --service " + service.name();
+        return pages().stream().anyMatch(page -> page.service().equals(service.name()))
+                ? "other services do. Choose it with " + choose + "."
+                : "it has no plain HTTP check. If it speaks HTTP, use " + choose + " --request 'GET /path'.";
     }
 
     private static String untested(String service) {
-        return "Outages of service " + service + " go unnoticed. It gets no requests, because ";
+        return "Short outages of service " + service + " go unnoticed. It gets no requests, because ";
     }
 
-    private int instances(String name, List<JobService> services) {
-        return services.stream()
-                .filter(service -> service.name().equals(name))
-                .mapToInt(service -> counts.getOrDefault(service.group(), 0))
+    private ServicePage page(String service, String path) {
+        return new ServicePage(service, path, instances(service));
+    }
+
+    /** The number of a service's instances while the whole job runs. */
+    public int instances(String service) {
+        return registrations(service)
+                .mapToInt(one -> counts.getOrDefault(one.group(), 0))
                 .sum();
+    }
+
+    private Stream<JobService> registrations(String name) {
+        return Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream())
+                .filter(service -> service.name().equals(name));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +18,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A job that was submitted to Nomad.
@@ -83,7 +86,8 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
                             + "\nSet --payload FILE and --meta NAME=VALUE, or use JobNeeds.Dispatch.",
                     e);
         } catch (IOException e) {
-            throw new JobFileException("Cannot read the payload: " + e, e);
+            throw new JobFileException(
+                    "Cannot read the payload " + with.payload().orElseThrow() + ": " + FileErrors.reason(e), e);
         }
     }
 
@@ -175,6 +179,30 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
                 .map(JobService::name)
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The names of the job's services that have no healthy instance now. In Consul an instance must pass its checks; with the provider
+     * {@code nomad} its allocation must be healthy.
+     */
+    public Set<String> servicesDown() {
+        List<JobService> inConsul = JobService.inConsul(spec);
+        List<JobService> inNomad = JobService.inNomad(spec);
+        List<String> healthyGroups = inNomad.isEmpty()
+                ? List.of()
+                : healthy().stream().map(Allocation::taskGroup).toList();
+        Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
+                .map(JobService::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        inConsul.stream()
+                .filter(service -> namesInConsul(service).stream()
+                        .anyMatch(
+                                name -> !cluster.consul().health().passing(name).isEmpty()))
+                .forEach(service -> down.remove(service.name()));
+        inNomad.stream()
+                .filter(service -> healthyGroups.contains(service.group()))
+                .forEach(service -> down.remove(service.name()));
+        return down;
     }
 
     /** A client of the first Nomad server's agent, in the job's namespace. */

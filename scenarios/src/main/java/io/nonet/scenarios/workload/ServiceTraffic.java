@@ -125,6 +125,10 @@ public final class ServiceTraffic implements AutoCloseable {
                 .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
     }
 
+    String service() {
+        return service;
+    }
+
     /** All requests that have ended. */
     public List<Answered> requests() {
         return List.copyOf(requests);

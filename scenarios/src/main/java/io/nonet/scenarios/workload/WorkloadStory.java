@@ -141,14 +141,14 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         check("no request failed", () -> {
             List<Answered> failures = traffic.failures();
             if (!failures.isEmpty()) {
-                throw new AssertionError(
-                        failures.size() + " of " + traffic.requests().size() + " requests failed:"
-                                + failures.stream()
-                                        .limit(SHOWN)
-                                        .map(failure -> "\n  - " + failure)
-                                        .collect(Collectors.joining())
-                                + (failures.size() > SHOWN ? "\n  …" : "")
-                                + advice);
+                throw new AssertionError(failures.size() + " of "
+                        + traffic.requests().size() + " requests to " + traffic.service() + " failed:"
+                        + failures.stream()
+                                .limit(SHOWN)
+                                .map(failure -> "\n  - " + failure)
+                                .collect(Collectors.joining())
+                        + (failures.size() > SHOWN ? "\n  …" : "")
+                        + advice);
             }
         });
     }
@@ -159,7 +159,12 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
      * @param reason why requests may fail, such as {@code there is one instance}
      */
     public void someMayHaveFailed(String reason, ServiceTraffic traffic) {
-        stop("stop the clients; requests may have failed: " + reason, "", traffic);
+        someMayHaveFailed("", reason, traffic);
+    }
+
+    /** Does the same for one of several groups of clients; the names of the measurements start with the prefix. */
+    public void someMayHaveFailed(String prefix, String reason, ServiceTraffic traffic) {
+        stop("stop the clients; requests may have failed: " + reason, prefix, traffic);
     }
 
     private void stop(String description, String prefix, ServiceTraffic traffic) {

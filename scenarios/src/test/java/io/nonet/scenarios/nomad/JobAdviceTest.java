@@ -113,6 +113,20 @@ class JobAdviceTest {
         assertThat(JobAdvice.of(symptoms, limited)).extracting(Advice::stanza).containsExactly("reschedule");
     }
 
+    @Test
+    void advisesASystemJobToUpdateOneClientAtATimeAndNoCanary() {
+        Symptoms symptoms = new Symptoms(JobDisturbance.ROLLING_UPDATE, 9, true, true, 3, false, Optional.empty());
+        JobSpec system =
+                job("'ShutdownDelay':1,'Update':{'MaxParallel':3}," + CHECKED).with(json -> json.put("Type", "system"));
+
+        assertThat(JobAdvice.of(symptoms, system)).singleElement().satisfies(advice -> assertThat(advice.lines())
+                .startsWith("job \"j\" {\n  update {")
+                .doesNotContain("canary"));
+        assertThat(JobAdvice.of(
+                        symptoms, system.with(json -> json.withObject("/Update").put("MaxParallel", 1))))
+                .isEmpty();
+    }
+
     private static JobSpec job(String group) {
         String json =
                 "{'ID':'j','TaskGroups':[{'Name':'g','Tasks':[{'Name':'web','KillTimeout':null}]," + group + "}]}";

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,8 +9,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,7 +56,8 @@ class PlannedJobTest {
 
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, batch))
                 .isInstanceOf(JobFileException.class)
-                .hasMessage("my.nomad: job web has type batch and ends by itself; expected type service or system");
+                .hasMessage("my.nomad: job web has type batch and ends by itself; expected type service or system"
+                        + "\n  What to do: test it with nonet scenario run own-job --job FILE");
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, everywhere))
                 .hasMessageContaining("sysbatch");
         assertThatCode(() -> PlannedJob.requireLongRunning(file, job)).doesNotThrowAnyException();
@@ -103,10 +107,42 @@ class PlannedJobTest {
                 {'Name': 'web', 'Services': [{'Name': 'a', 'Checks': [{'Type': 'http', 'Path': '/'}]},
                  {'Name': 'b'}, {'Name': 'c', 'Provider': 'nomad'}]}"""), Map.of("web", 2));
 
-        assertThat(planned.warnings(planned.page()))
-                .satisfiesExactly(b -> assertThat(b).contains("service b", "--service b"), c -> assertThat(c)
+        assertThat(planned.warnings(planned.pages()))
+                .satisfiesExactly(b -> assertThat(b).contains("service b", "--service b --request"), c -> assertThat(c)
                         .contains("service c", "only in Consul"));
-        assertThat(planned.warnings(Optional.empty()).get(0)).contains("service a", "--request");
+        assertThat(planned.warnings(List.of()).get(0)).endsWith("Choose it with nonet try --service a.");
+    }
+
+    /** Service n has no check; the others' checks request their names. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+              |    | a/a b/b c/c d/d
+              | /x | a/x b/b c/c d/d
+            e |    | e/e
+            e | /x | e/x
+            n | /x | n/x
+            n |    | ''
+            """)
+    void clientsRequestFourServicesOrTheChosenOne(String service, String path, String expected) {
+        String checked = Stream.of("a", "b", "b", "c", "d", "e")
+                .map(name -> "{'Name': '" + name + "', 'Checks': [{'Type': 'http', 'Path': '/" + name + "'}]}")
+                .collect(joining(","));
+        JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'n'}, " + checked + "]}");
+
+        List<ServicePage> pages =
+                new PlannedJob(spec, Map.of("web", 2)).pages(Optional.ofNullable(service), Optional.ofNullable(path));
+
+        assertThat(pages.stream().map(page -> page.service() + page.path()).collect(joining(" ")))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aServiceHasTheGroupsThatRegisterIt() {
+        JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'worker'}");
+
+        assertThat(JobParts.groups(new PlannedJob(spec, Map.of()).groupsOf("shop")))
+                .extracting(group -> group.path("Name").asText())
+                .containsExactly("web");
     }
 
     @ParameterizedTest
