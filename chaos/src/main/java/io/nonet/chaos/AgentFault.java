@@ -4,6 +4,7 @@ import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -52,6 +53,16 @@ interface AgentFault extends NodeFault {
     @Override
     default List<String> targets() {
         return List.of(Footprint.agent(node(), service()));
+    }
+
+    @Override
+    default void check(Topology topology) {
+        List<Service> services = Service.of(topology, topology.node(node()));
+        if (!services.contains(service())) {
+            String labels = services.stream().map(Service::label).collect(Collectors.joining(", "));
+            throw new TopologyException(
+                    "service on " + node(), "one of " + labels, service().label());
+        }
     }
 
     @Override

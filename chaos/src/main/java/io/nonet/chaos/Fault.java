@@ -103,9 +103,9 @@ public sealed interface Fault permits NetworkFault, NodeFault {
     String deed();
 
     /**
-     * Checks that the topology has all nodes that the fault names.
+     * Checks that the topology has all nodes and services that the fault names.
      *
-     * @throws io.nonet.topology.TopologyException if a node is missing; the message lists the known nodes
+     * @throws io.nonet.topology.TopologyException if one is missing; the message lists the known ones
      */
     void check(Topology topology);
 

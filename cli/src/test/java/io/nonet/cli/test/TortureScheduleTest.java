@@ -3,6 +3,7 @@ package io.nonet.cli.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
@@ -77,6 +78,17 @@ class TortureScheduleTest {
     }
 
     @Test
+    void refusesAServiceThatTheNodeDoesNotRun() {
+        Fault fault = new ProcessFault("consul-0", Service.NOMAD, ProcessFault.Action.KILL);
+        Schedule schedule = new Schedule(1, List.of(new Schedule.Entry(Duration.ZERO, Duration.ofSeconds(5), fault)));
+
+        TortureCommand.write(folder.resolve("nomad.json"), schedule);
+
+        assertThatThrownBy(() -> read("nomad.json"))
+                .hasMessage("service on consul-0: expected one of link, consul, found nomad");
+    }
+
+    @Test
     void refusesAScheduleWithoutFaults() {
         assertThatThrownBy(() -> read(killing()))
                 .isInstanceOf(TopologyException.class)
@@ -89,7 +101,7 @@ class TortureScheduleTest {
 
         assertThatThrownBy(() -> TortureCommand.write(file, new Schedule(1, List.of())))
                 .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("folder.json")
+                .hasMessageContaining("folder.json: no such file or folder")
                 .hasMessageContaining("What to do");
     }
 
