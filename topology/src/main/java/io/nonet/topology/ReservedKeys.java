@@ -105,7 +105,8 @@ final class ReservedKeys {
         private static final Pattern IGNORED = Pattern.compile("[\\s,\\uFEFF]++|#[^\\n]*+|//[^\\n]*+|/\\*(?s:.*?)\\*/");
         private static final Pattern HEREDOC =
                 Pattern.compile("<<-?([\\p{L}\\p{Nd}_]++\\r?)\\n(?s:.*?)(?<=\\n)[ \\t\\r\\f\\x0B]*+\\1(?=\\n|\\z)");
-        private static final Pattern NUMBER = Pattern.compile("[-.0-9][-+.0-9A-Za-z]*+");
+        private static final Pattern LITERAL = Pattern.compile(
+                "(true|false|null|-?0[xX]\\p{XDigit}++|-?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?)(?![-+.\\p{L}\\p{Nd}_])");
         private static final Pattern WORD = Pattern.compile("[\\p{L}_][-.\\p{L}\\p{Nd}_]*+");
 
         private final String file;
@@ -155,7 +156,14 @@ final class ReservedKeys {
             } else if ((c == '=' || c == ':') && !keys.isEmpty() && !valueIsNext) {
                 valueIsNext = true;
                 at++;
-            } else if ((valueIsNext || inList()) && (skip(HEREDOC) || skip(NUMBER))) {
+            } else if ((valueIsNext || inList()) && skip(HEREDOC)) {
+                endOfValue();
+            } else if (valueIsNext || inList()) {
+                // Agents refuse other values too, but they log them, and one may be a secret without its quotation
+                // marks.
+                if (!skip(LITERAL)) {
+                    throw wrong("a text in quotation marks, a number, true or false", "something else");
+                }
                 endOfValue();
             } else {
                 int start = at;
@@ -173,7 +181,7 @@ final class ReservedKeys {
                 return;
             }
             if (word.indexOf('\\') >= 0) {
-                throw wrong("a key without a backslash", word);
+                throw wrong("a key without a backslash", "one with a backslash");
             }
             keys.add(word);
             found.putIfAbsent(open.element().path() + String.join(".", keys), line());

@@ -71,6 +71,8 @@ class ConfigurationFileTest {
             strings = {
                 "# ports {}\n// tls {}\n/* encrypt = 1 */",
                 "node_meta { ports = \"encrypt = 1\", tls = \"\\\"\" }",
+                "a = [0x1F, 017, -3, 1., .5, 2.5E+3, true, false]",
+                "{\"a\": null}",
                 "node_meta = { a = <<E\nports {\nE\n}",
                 "{\"node_meta\": {\"a\": \"${\"}, \"limits\": {}}",
                 "telemetry { prefix_filter = [\"+x\", \"-y\"] }\r\nlimits { http_max_conns_per_client = 400 }\r\n"
@@ -86,6 +88,14 @@ class ConfigurationFileTest {
         assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", text))
                 .isInstanceOf(TopologyException.class)
                 .hasMessageStartingWith("x.hcl:1: expected ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a = SECRET", "a = [1, SECRET]", "a = 8f3a-SECRET", "a = trueSECRET", "a \"SECRET\\\\\""})
+    void refusesAValueWithoutQuotationMarksAndDoesNotShowIt(String text) {
+        assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", text))
+                .hasMessageStartingWith("x.hcl:1: expected ")
+                .hasMessageNotContaining("SECRET");
     }
 
     @Test
