@@ -98,9 +98,10 @@ public final class TopologyFile {
         Map<String, Value> versions = new LinkedHashMap<>();
         Map<String, Value> configuration = new LinkedHashMap<>();
         for (Agent agent : Agent.values()) {
-            versions.put(agent.label(), textOrTexts(asked -> builder.version(agent, asked)));
+            Consumer<String> version = asked -> builder.version(agent, asked);
+            versions.put(agent.label(), oneOrList(text(version), reference(version)));
             Consumer<String> reader = named -> builder.configuration(ConfigurationFile.read(agent, named, files));
-            configuration.put(agent.label(), texts(reader));
+            configuration.put(agent.label(), oneOrList(reference(reader), reference(reader)));
         }
         Map<String, Value> prefixes = new LinkedHashMap<>();
         for (Role role : Role.values()) {
@@ -211,20 +212,25 @@ public final class TopologyFile {
         };
     }
 
-    private Value textOrTexts(Consumer<String> consumer) {
-        return (path, value) ->
-                (value instanceof SequenceStartEvent ? texts(consumer) : text(consumer)).read(path, value);
+    private Value oneOrList(Value one, Value entry) {
+        return (path, value) -> {
+            if (value instanceof SequenceStartEvent) {
+                list(path, value, "a list", entry);
+            } else {
+                one.read(path, value);
+            }
+        };
     }
 
-    /** A list of texts that refer to something else, such as files. Errors there have their own position and the entry's. */
-    private Value texts(Consumer<String> consumer) {
-        return (path, value) -> list(path, value, "a list", (key, entry) -> {
+    /** Text that refers to something else, such as a file. Errors there have their own position and the text's. */
+    private Value reference(Consumer<String> consumer) {
+        return (key, value) -> {
             try {
-                text(consumer).read(key, entry);
+                text(consumer).read(key, value);
             } catch (TopologyException e) {
-                throw wrong(entry, key + ": " + e.rule(), e.expected(), e.found());
+                throw wrong(value, key + ": " + e.rule(), e.expected(), e.found());
             }
-        });
+        };
     }
 
     /** A list of drivers, each at most once. */
@@ -269,6 +275,10 @@ public final class TopologyFile {
             }
             return event;
         } catch (MarkedYamlEngineException e) {
+            if (String.valueOf(e.getProblem()).contains("could not find expected ':'")) {
+                // The parser notices this only in the next line.
+                throw wrong(e.getContextMark(), YAML, "a key, a colon and a space", "no colon or no space after it");
+            }
             throw wrong(
                     e.getProblemMark().or(e::getContextMark), YAML, "correct syntax", "an error: " + e.getProblem());
         } catch (YamlEngineException e) {
@@ -323,7 +333,9 @@ public final class TopologyFile {
         if (event instanceof ScalarEvent scalar) {
             return !scalar.isPlain()
                     ? "\"" + scalar.getValue() + "\" in quotes"
-                    : scalar.getValue().isEmpty() ? "nothing" : scalar.getValue();
+                    : scalar.getValue().isEmpty()
+                            ? "nothing"
+                            : scalar.getValue().replace("\u00a0", "<no-break space>");
         }
         return "something else";
     }

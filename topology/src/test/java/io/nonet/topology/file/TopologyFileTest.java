@@ -245,7 +245,6 @@ class TopologyFileTest {
                 "name: x\\n\\tregion: y        | 2:1",
                 "name: x\\n- y                 | 2:1",
                 "name: \"x                     | 1:9",
-                "name: x\\nregion              | 2:7",
                 "drivers: [exec, docker        | 1:23",
                 "name: @x                      | 1:7",
                 "}                             | 1:1",
@@ -258,6 +257,23 @@ class TopologyFileTest {
         assertThatThrownBy(() -> parse(yaml))
                 .isInstanceOf(TopologyFileException.class)
                 .hasMessageStartingWith("staging.yaml:" + place + ": YAML: expected correct syntax, found an error: ");
+    }
+
+    @Test
+    void explainsAMissingSpaceInItsOwnLine() {
+        assertRefused(
+                "name: x\nnomad-clients:1\n",
+                "2:1",
+                "YAML: expected a key, a colon and a space, found no colon or no space after it");
+        assertThatThrownBy(() -> parse("nomad-clients:\u00a01"))
+                .hasMessageEndingWith("nomad-clients:<no-break space>1");
+    }
+
+    @Test
+    void takesOneConfigurationFileWithoutAList() {
+        assertThat(TopologyFile.parse("staging.yaml", "configuration: {nomad: b.hcl}", named -> "a = 1")
+                        .configuration())
+                .containsExactly(ConfigurationFile.of(Agent.NOMAD, "b.hcl", "a = 1"));
     }
 
     @Test
@@ -351,7 +367,9 @@ class TopologyFileTest {
                 .isInstanceOf(TopologyFileException.class)
                 .hasMessage("staging.yaml:2:11: configuration.nomad[0]: b.hcl:2: expected no TLS settings: Nonet makes"
                         + " each node's certificate, found tls");
-        assertRefused("configuration: {nomad: b.hcl}", "1:24", "configuration.nomad: expected a list, found b.hcl");
+        assertThatThrownBy(
+                        () -> TopologyFile.parse("staging.yaml", "configuration: {nomad: b.hcl}", named -> "\ntls {}"))
+                .hasMessageStartingWith("staging.yaml:1:24: configuration.nomad: b.hcl:2: expected no TLS");
         assertRefused(
                 "configuration: {nomad: [b.hcl]}",
                 "1:25",
