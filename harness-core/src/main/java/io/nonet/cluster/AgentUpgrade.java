@@ -52,11 +52,13 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
         } catch (ConditionTimeoutException e) {
             String reported =
                     report().map(self -> "it reports version " + self.version()).orElse("it does not answer");
-            String log = machine.log(Service.of(agent), 10).indent(4).stripTrailing();
+            String log = Boot.endOfLog(machine, Service.of(agent))
+                    + "\n  What to do: if it keeps crashing, launch the cluster again. The node cannot go back to its old"
+                    + " version, because the new one may have converted its data.";
             throw new NotReadyException(
                     cluster.name(),
                     stretched,
-                    List.of("%s: %s is not running version %s: %s. Its log ends with:%n%s"
+                    List.of("%s: %s is not running version %s: %s. %s"
                             .formatted(node.name(), agent.title(), version, reported, log)));
         }
     }

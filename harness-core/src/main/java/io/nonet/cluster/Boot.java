@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,9 @@ final class Boot {
     final Set<String> answering = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Integer> crashes = new HashMap<>();
+
+    /** The process of each agent at the last check for crashes. */
+    private final Map<String, String> processes = new HashMap<>();
 
     private long lastCrashCheck;
 
@@ -110,9 +114,15 @@ final class Boot {
         } catch (ConditionTimeoutException e) {
             List<String> silent = new ArrayList<>(nodes.stream()
                     .filter(node -> !answers(node))
-                    .map(node -> node.name() + ": an agent does not answer; the machine is "
+                    .map(node -> node.name() + ": " + firstSilent(node).title() + " does not answer; the machine is "
                             + (cluster.machine(node).isUp() ? "up" : "down"))
                     .toList());
+            nodes.stream()
+                    .filter(node -> !answers(node) && cluster.machine(node).isUp())
+                    .filter(node -> !userFiles(node, firstSilent(node)).isEmpty())
+                    .findFirst()
+                    .ifPresent(node -> silent.add(node.name() + ": it has " + userFiles(node, firstSilent(node)) + ". "
+                            + endOfLog(cluster.machine(node), Service.of(firstSilent(node)))));
             if (answering.isEmpty()) {
                 silent.add(
                         "no agent was ever reached, for example "
@@ -121,6 +131,11 @@ final class Boot {
             }
             throw new NotReadyException(cluster.name(), within, silent);
         }
+    }
+
+    /** On a node with a silent agent. Consul comes first, since a Nomad client waits for it. */
+    private Agent firstSilent(NodeSpec node) {
+        return answering.contains(name(node, Agent.CONSUL)) ? Agent.NOMAD : Agent.CONSUL;
     }
 
     private long silentAgents() {
@@ -178,38 +193,48 @@ final class Boot {
         lastCrashCheck = cluster.timeline().nanos();
         for (NodeSpec node : topology.nodes()) {
             for (Agent agent : Agent.values()) {
-                List<ConfigurationFile> userFiles = topology.configuration(agent, node.role());
+                String userFiles = userFiles(node, agent);
                 String name = name(node, agent);
                 if (!userFiles.isEmpty()
                         && !answering.contains(name)
-                        && isDown(node, Service.of(agent))
+                        && hasCrashed(node, agent)
                         && crashes.merge(name, 1, Integer::sum) >= CRASHES) {
-                    throw crashLoop(node, Service.of(agent), userFiles);
+                    throw new MachineException(
+                            node.name(),
+                            "the " + agent.label() + " agent does not start with " + userFiles + ". "
+                                    + endOfLog(cluster.machine(node), Service.of(agent))
+                                    + "\n  What to do: correct the configuration and launch again.");
                 }
             }
         }
     }
 
-    private boolean isDown(NodeSpec node, Service service) {
+    /** Whether the agent is down, or is another process than at the last check: on a busy host it takes seconds to crash. */
+    private boolean hasCrashed(NodeSpec node, Agent agent) {
         try {
-            return cluster.machine(node).services().status(service).startsWith("down:");
+            String status = cluster.machine(node).services().status(Service.of(agent));
+            // Such as "run: nomad: (pid 9".
+            String process = status.startsWith("run:") ? status.replaceFirst("\\).*", "") : "";
+            String before = Objects.requireNonNullElse(processes.put(name(node, agent), process), "");
+            return status.startsWith("down:") || (!before.isEmpty() && !before.equals(process));
         } catch (MachineException e) {
             return false; // the machine itself is down, which the launch reports
         }
     }
 
-    private MachineException crashLoop(NodeSpec node, Service service, List<ConfigurationFile> userFiles) {
-        String files = userFiles.stream().map(ConfigurationFile::name).collect(Collectors.joining(", "));
-        // Without duplicates: the agent logs the same at each start.
-        String log = cluster.machine(node)
-                .log(service, 10)
+    /** The names of the user's configuration files for an agent; empty if there are none. */
+    private String userFiles(NodeSpec node, Agent agent) {
+        return cluster.topology().configuration(agent, node.role()).stream()
+                .map(ConfigurationFile::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A sentence with the last lines of a log. Without duplicates: an agent that crashes logs the same at each start. */
+    static String endOfLog(Machine machine, Service service) {
+        return machine.log(service, 10)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .distinct()
-                .collect(Collectors.joining("\n    ", "    ", ""));
-        return new MachineException(
-                node.name(),
-                "the " + service.label() + " agent does not start with " + files + ". Its log ends with:\n" + log
-                        + "\n  What to do: correct the configuration and launch again.");
+                .collect(Collectors.joining("\n    ", "Its log ends with:\n    ", ""));
     }
 }

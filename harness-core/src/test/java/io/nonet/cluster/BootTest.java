@@ -34,7 +34,7 @@ class BootTest {
 
         assertThatExceptionOfType(NotReadyException.class)
                 .isThrownBy(() -> boot.awaitReady(Duration.ofMillis(200), false))
-                .withMessageContaining("consul-0: an agent does not answer; the machine is up")
+                .withMessageContaining("consul-0: Consul does not answer; the machine is up")
                 .withMessageContaining(
                         "no agent was ever reached, for example https://127.0.0.1:1; if the container engine runs"
                                 + " on another host, run Nonet on that host");
@@ -73,6 +73,16 @@ class BootTest {
     }
 
     @Test
+    void noticesCrashesThatFallBetweenTwoChecks() {
+        Boot boot = boot(TYPO, "run: nomad: (pid NEW) 0s");
+        for (int i = 0; i < 3; i++) {
+            boot.requireNoCrashLoop();
+        }
+
+        assertThatExceptionOfType(MachineException.class).isThrownBy(boot::requireNoCrashLoop);
+    }
+
+    @Test
     void ignoresAgentsThatRunOrHaveAnsweredOrHaveNoUserFiles() {
         Boot answered = boot(TYPO, "down: nomad: 0s");
         TYPO.nomadClients().forEach(node -> answered.answering.add(node.name() + "/nomad"));
@@ -85,7 +95,7 @@ class BootTest {
         }
     }
 
-    /** Boots machines with this status of every service. The clock advances by a second at each reading. */
+    /** Boots machines with this status of every service; NEW stands for a new number. The clock advances by a second at each reading. */
     private static Boot boot(Topology topology, String status) {
         AtomicLong nanos = new AtomicLong();
         Cluster cluster = new Cluster(
@@ -103,7 +113,7 @@ class BootTest {
     private record Supervised(NodeSpec node, String status) implements PartialMachine {
         @Override
         public ExecResult exec(Duration limit, List<String> command) {
-            return new ExecResult(0, status, "");
+            return new ExecResult(0, status.replace("NEW", Long.toString(System.nanoTime())), "");
         }
 
         @Override
