@@ -75,8 +75,16 @@ download() {
     expected_sum=$(awk -v file="$2" '$2 == file || $2 == "*" file { print $1 }' "$work/$3")
     actual_sum=$(short_sum 64 <"$work/$2")
     [ "$expected_sum" = "$actual_sum" ] \
-        || missing "$1/$2 has the checksum $actual_sum; $3 says '$expected_sum'" \
+        || missing "$(shown "$1/$2") has the checksum $actual_sum; $3 says '$expected_sum'" \
             "try again; if it stays so, choose another mirror, or build from source where there is a recipe: NONET_OFFICIAL=no"
+}
+
+# shown URL: prints an address without its user and password.
+shown() {
+    case $1 in
+        *@*) echo "${1%%//*}//${1##*@}" ;;
+        *) echo "$1" ;;
+    esac
 }
 
 # get URL: downloads a file. If that fails, sets "refusal" to the reason. A site that does not answer is not asked again,
@@ -88,9 +96,11 @@ get() {
     case "$silent_sites " in *" $site "*) return 1 ;; esac
     need curl "it downloads the programs" curl curl curl
     # A download may take long, but is stopped after 30 s without data.
-    refusal=$(curl -fsSL --connect-timeout 5 --speed-limit 1 --speed-time 30 -o "$work/${1##*/}" "$1" 2>&1) || status=$?
+    # The address goes through standard input, since it may contain a password, and other users can see arguments.
+    refusal=$(curl -fsSL --connect-timeout 5 --speed-limit 1 --speed-time 30 -o "$work/${1##*/}" --config - 2>&1 <<<"url = \"$1\"") \
+        || status=$?
     [ $status != 0 ] || return 0
-    refusal="$1 cannot be downloaded: ${refusal#curl: }"
+    refusal="$(shown "$1") cannot be downloaded: ${refusal#curl: }"
     say "$refusal"
     # curl exits with 22 if the site answers, but does not have the file.
     [ $status = 22 ] || silent_sites="$silent_sites $site"

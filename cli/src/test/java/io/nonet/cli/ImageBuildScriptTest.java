@@ -110,7 +110,9 @@ class ImageBuildScriptTest {
     void refusesAProgramWithAWrongChecksum() throws Exception {
         site.replace("/v1.6.3/fabio-1.6.3-linux_riscv64", new byte[] {4});
         assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(scripts.said()).contains("/v1.6.3/fabio-1.6.3-linux_riscv64 has the checksum ");
+        assertThat(scripts.said())
+                .contains("/v1.6.3/fabio-1.6.3-linux_riscv64 has the checksum ")
+                .doesNotContain("SECRET");
         assertThat(scripts.calls()).doesNotContain("docker build --quiet");
     }
 
@@ -252,7 +254,7 @@ class ImageBuildScriptTest {
     }
 
     private int build(String... options) throws IOException, InterruptedException {
-        String address = site.address().toString();
+        String address = site.address().toString().replace("//", "//me:SECRET@");
         return scripts.run(
                 Map.of(
                         "NONET_CACHE", folder.resolve("cache").toString(),

@@ -42,7 +42,8 @@ class VersionsCommandTest {
     void worksWithoutDockerAndTheReleaseSite() {
         assertThat(versions("--json")).isEqualTo(ExitCode.OK);
         assertThat(terminal.said())
-                .contains("cannot list images: No engine.", "cannot list releases: Cannot read http");
+                .contains("cannot list images: No engine.", "cannot list releases: Cannot read http")
+                .doesNotContain("SECRET");
         assertThat(terminal.printed()).contains("\"1.14.3\"", "\"released\" : null");
     }
 
@@ -51,7 +52,11 @@ class VersionsCommandTest {
                 terminal.terminal(),
                 Clock.systemUTC(),
                 Path.of("").toAbsolutePath(),
-                Map.of("NONET_HASHICORP_URL", site.address().toString(), "HOME", "/home/someone"),
+                Map.of(
+                        "NONET_HASHICORP_URL",
+                        site.address().toString().replace("//", "//me:SECRET@"),
+                        "HOME",
+                        "/home/someone"),
                 () -> {
                     throw new EnvironmentUnusableException("No engine.", "Start one.");
                 });

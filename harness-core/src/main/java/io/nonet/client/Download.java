@@ -1,9 +1,12 @@
 package io.nonet.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import okhttp3.Credentials;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -35,15 +38,24 @@ public final class Download {
                 file, HTTP.newBuilder().connectTimeout(limit).callTimeout(limit).build());
     }
 
+    /** An address for messages: without its user and password. */
+    public static String shown(URI address) {
+        return address.toString().replaceFirst("//[^/]*@", "//");
+    }
+
     private static InputStream open(URI file, OkHttpClient http) throws IOException {
         HttpUrl url = HttpUrl.parse(file.toString());
         if (url == null) {
-            throw new IOException(file + " is not a valid address");
+            throw new IOException(shown(file) + " is not a valid address");
         }
-        Response response = http.newCall(new Request.Builder().url(url).build()).execute();
+        Request.Builder request = new Request.Builder().url(url);
+        if (!url.username().isEmpty()) {
+            request.header("Authorization", Credentials.basic(url.username(), url.password(), UTF_8));
+        }
+        Response response = http.newCall(request.build()).execute();
         if (response.code() != 200) {
             response.close();
-            throw new IOException(file + " answered " + response.code());
+            throw new IOException(shown(file) + " answered " + response.code());
         }
         return response.body().byteStream();
     }

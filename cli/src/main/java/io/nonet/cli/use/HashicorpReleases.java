@@ -74,8 +74,8 @@ public record HashicorpReleases(URI site) {
             part.become(target);
         } catch (IOException | NoSuchAlgorithmException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot download " + program + " " + version + " for " + platform + " from " + folder + ": "
-                            + e.getMessage(),
+                    "Cannot download " + program + " " + version + " for " + platform + " from "
+                            + Download.shown(folder) + ": " + e.getMessage(),
                     "Install consul and nomad yourself (brew install hashicorp/tap/consul hashicorp/tap/nomad, or"
                             + " https://developer.hashicorp.com/consul/install), or run them on a node: ./nonet exec"
                             + " consul-0 -- consul members",
@@ -98,8 +98,8 @@ public record HashicorpReleases(URI site) {
                             .toList();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot read " + index + ": " + e.getMessage(),
-                    "Try again later, or set NONET_HASHICORP_URL to a mirror.",
+                    "Cannot read " + Download.shown(index) + ": " + e.getMessage(),
+                    "Try again later, or set NONET_HASHICORP_URL to a mirror that has this file.",
                     e);
         }
     }
@@ -111,7 +111,7 @@ public record HashicorpReleases(URI site) {
                     .filter(line -> line.endsWith(" " + archive))
                     .map(line -> line.substring(0, line.indexOf(' ')))
                     .findFirst()
-                    .orElseThrow(() -> new IOException(list + " has no checksum for " + archive));
+                    .orElseThrow(() -> new IOException(Download.shown(list) + " has no checksum for " + archive));
         }
     }
 }

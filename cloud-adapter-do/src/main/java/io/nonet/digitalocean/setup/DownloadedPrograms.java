@@ -44,7 +44,8 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Progra
             // Refused below, like an address without a host.
         }
         throw new EnvironmentUnusableException(
-                variable + ": expected an address such as " + official + ", found '" + given + "'.",
+                variable + ": expected an address such as " + official + ", found '" + given.replaceFirst("//.*@", "//")
+                        + "'.",
                 "Correct it, or unset it.");
     }
 

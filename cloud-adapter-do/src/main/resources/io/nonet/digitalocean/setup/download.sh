@@ -5,7 +5,7 @@ set -e
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-get() { curl -fsSL --retry 3 --connect-timeout 10 --max-time 240 -o "$2" "$1" || { echo "$1 cannot be downloaded" >&2; exit 1; }; }
+get() { curl -fsSL --retry 3 --connect-timeout 10 --max-time 240 -o "$2" "$1" || { echo "$1 cannot be downloaded" | sed 's|//[^/]*@|//|' >&2; exit 1; }; }
 check() {
     awk -v file="$1" '$2 == file || $2 == "*" file' "$2" >wanted
     [ -s wanted ] || { echo "$2 has no checksum of $1" >&2; exit 1; }
