@@ -179,7 +179,11 @@ public final class Main implements Callable<Integer> {
     }
 
     private CommandLine configure(CommandLine line) {
-        return line.registerConverter(Duration.class, HumanText::parseDuration)
+        // Picocli replaces an argument such as @job.json by the words in that file, even after "--". The command of
+        // exec needs it as it is.
+        boolean runsCommand = line.getCommand() instanceof NodeCommands.Exec;
+        return line.setExpandAtFiles(!runsCommand)
+                .registerConverter(Duration.class, HumanText::parseDuration)
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
                 .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))
                 .setOut(context.terminal().outputWriter())

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.EnvironmentUnusableException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -317,6 +319,21 @@ class MainTest {
                 .containsPattern("\nrolling-upgrade +\\d+ s +9 nodes Consul 1.13.9 Nomad 1.4.3 +[A-Z]");
         assertThat(terminal.printed().lines().skip(1))
                 .allSatisfy(line -> assertThat(line).matches("[a-z].*"));
+    }
+
+    @Test
+    void execDoesNotReplaceAnArgumentByTheWordsOfAFile() throws IOException {
+        String argument = "@" + Files.writeString(folder.resolve("job.json"), "two words");
+        CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
+            throw new AssertionError("parsing needs no engine");
+        });
+
+        List<String> command = new Main(context, false)
+                .parserOf("exec")
+                .parseArgs("consul-0", "--", "curl", "-d", argument)
+                .matchedPositionalValue(1, List.of());
+
+        assertThat(command).containsExactly("curl", "-d", argument);
     }
 
     @Test
