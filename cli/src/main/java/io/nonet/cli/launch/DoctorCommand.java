@@ -70,7 +70,8 @@ public final class DoctorCommand extends ClusterCommand {
             List<ProvisionedCluster> clusters = engine.list();
             String name = topology.name();
             boolean free = clusters.stream().noneMatch(cluster -> cluster.name().equals(name));
-            String inUse = name + " is in use; see nonet status, or remove it with nonet down";
+            String inUse = "%s is in use; see nonet status%2$s, or remove it with nonet down%2$s"
+                    .formatted(name, ClusterCommand.nameOption(name));
             findings.add(new Finding("name", free ? Kind.OK : Kind.NOTE, free ? name + " is free" : inUse));
             String leftovers = clusters.stream()
                     .filter(cluster -> Sweep.leftover(cluster, context.clock().instant(), Owner::isAlive)
