@@ -110,7 +110,10 @@ final class EdnHistory implements Parseable {
         List<JsonNode> requested =
                 events.stream().filter(Event::isRequest).map(Event::value).toList();
         if (requested.stream().allMatch(Model::isPair)
-                && requested.stream().anyMatch(value -> value.path(1).isNull())) {
+                && events.stream()
+                        // The value of a cas is a pair in any case, and [1 nil] deletes.
+                        .filter(event -> event.isRequest() && !event.function().equals("cas"))
+                        .anyMatch(event -> event.value().path(1).isNull())) {
             events.replaceAll(event -> Model.isPair(event.value())
                     ? event.with(event.value().path(0), event.value().path(1))
                     : event);

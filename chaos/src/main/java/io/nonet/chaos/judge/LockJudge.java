@@ -91,7 +91,7 @@ record LockJudge(Duration allowed) implements Judge {
         findings.measure(LONGEST_OVERLAP, Math.min(beyond.orElse(0), within.orElse(0)));
         findings.measure(LONGEST_AFTER, beyond.orElse(0));
         if (allowed.isZero() || (beyond.isPresent() && beyond.getAsLong() > allowed.toNanos())) {
-            String kept = beyond.isEmpty() ? "" : ", which kept it for another " + beyond.getAsLong() + " ns";
+            String kept = beyond.orElse(0) == 0 ? "" : ", which kept it for another " + beyond.getAsLong() + " ns";
             String words = "process %s got the lock while process %s held it%s"
                     .formatted(later.acquired().process(), earlier.acquired().process(), kept);
             findings.violation(key, words, List.of(earlier.acquired(), later.acquired()));

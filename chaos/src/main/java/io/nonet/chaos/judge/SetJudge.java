@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Checks a set that only grows. Elements that were acknowledged, or were in an earlier read, must be in the last read. A read must
@@ -33,6 +34,7 @@ final class SetJudge implements Judge {
         Findings findings =
                 new Findings(history, "reads", "acknowledged", "lost", "unexpected", "duplicated", "late", "recovered");
         List<String> unread = new ArrayList<>();
+        AtomicLong unchecked = new AtomicLong();
         history.byKey().forEach((key, operations) -> {
             Map<Object, Element> elements = elements(history.initial(key), operations);
             List<Operation> reads = operations.stream()
@@ -42,16 +44,28 @@ final class SetJudge implements Judge {
                     .toList();
             findings.count("reads", reads.size());
             checkReads(key, elements, reads, findings);
+            String ofKey = key.map(name -> " of " + name).orElse("");
             if (reads.isEmpty()) {
-                unread.add(key.map(name -> " of " + name).orElse(""));
-            } else {
-                checkLastRead(key, elements.values(), reads, findings);
+                unread.add("no read" + ofKey + " was answered");
+                return;
+            }
+            long after = checkLastRead(key, elements.values(), reads, findings);
+            unchecked.addAndGet(after);
+            if (after > 0
+                    && after
+                            == elements.values().stream()
+                                    .filter(Element::isAcknowledged)
+                                    .count()) {
+                unread.add("no read" + ofKey + " began after an add was acknowledged");
             }
         });
         return findings.judgement(
                 "a set does not contain exactly what was added",
-                unread.isEmpty() ? "" : "no read" + unread.get(0) + " was answered, so the history proves nothing",
-                "no element is lost, unexpected or duplicated");
+                unread.isEmpty() ? "" : unread.get(0) + ", so the history proves nothing",
+                "no element is lost, unexpected or duplicated"
+                        + (unchecked.get() == 0
+                                ? ""
+                                : "; not checked: " + unchecked + " added after the last read began"));
     }
 
     private static Map<Object, Element> elements(JsonNode initial, List<Operation> operations) {
@@ -90,7 +104,8 @@ final class SetJudge implements Judge {
         }
     }
 
-    private static void checkLastRead(
+    /** Finds lost and late elements. Returns the number of those that no read could show, since they were acknowledged too late. */
+    private static long checkLastRead(
             Optional<String> key, Collection<Element> elements, List<Operation> reads, Findings findings) {
         // The last read is the one that began last.
         Operation last =
@@ -98,7 +113,7 @@ final class SetJudge implements Judge {
         long[] starts = reads.stream().mapToLong(Operation::invoked).sorted().toArray();
         for (Element element : elements) {
             boolean seen = element.lastSeen != BEGINNING;
-            boolean acknowledged = element.acknowledgedBy != Operation.OPEN;
+            boolean acknowledged = element.isAcknowledged();
             findings.count("acknowledged", acknowledged ? 1 : 0);
             findings.count("recovered", seen && !acknowledged && !element.refused() ? 1 : 0);
             if ((seen || element.acknowledgedBy < last.invoked()) && element.lastSeen < last.invoked()) {
@@ -109,6 +124,10 @@ final class SetJudge implements Judge {
                 findings.count("late", countAfter(starts, element.acknowledgedBy) > element.readsAfterwards ? 1 : 0);
             }
         }
+        return elements.stream()
+                .filter(one ->
+                        one.isAcknowledged() && one.lastSeen == BEGINNING && one.acknowledgedBy >= last.invoked())
+                .count();
     }
 
     /** The number of these sorted positions that are after another one. */
@@ -146,6 +165,10 @@ final class SetJudge implements Judge {
         void addRead(Operation read) {
             lastSeen = Math.max(lastSeen, read.completed());
             readsAfterwards += acknowledgedBy < read.invoked() ? 1 : 0;
+        }
+
+        boolean isAcknowledged() {
+            return acknowledgedBy != Operation.OPEN;
         }
 
         boolean refused() {

@@ -42,6 +42,14 @@ class EdnHistoryTest {
     }
 
     @Test
+    void theOldValueOfACasIsNoKey() throws IOException {
+        History history = read(
+                "{:process 0, :type :invoke, :f :cas, :value [1 nil]} {:process 0, :type :fail, :f :cas, :value [1 nil]}");
+
+        assertThat(history.operations()).extracting(Operation::key).containsExactly(Optional.empty());
+    }
+
+    @Test
     void readsKeysFromTheValuesOfIndependentTests() throws IOException {
         History history = read("""
                 [{:process 0, :type :invoke, :f :write, :value [7 3]} {:process 0, :type :ok, :f :write, :value [7 3]}

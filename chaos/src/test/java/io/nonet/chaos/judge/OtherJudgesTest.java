@@ -103,6 +103,16 @@ class OtherJudgesTest {
     }
 
     @Test
+    void addsAfterTheLastReadProveNothing() {
+        Operation late = ok("a", "add", "2", 5, 6);
+        assertSet(Ruling.UNKNOWN, ok("c", "read", "[]", 3, 4), late);
+
+        Judgement judged = judge(Model.SET, ok("a", "add", "1", 1, 2), ok("c", "read", "[1]", 3, 4), late);
+        assertThat(judged.ruling()).isEqualTo(Ruling.OK);
+        assertThat(judged.reason()).endsWith("not checked: 1 added after the last read began");
+    }
+
+    @Test
     void anElementThatWasReadOnceMustStay() {
         assertSet(
                 Ruling.VIOLATION, info("a", "add", "1", 1), ok("c", "read", "[1]", 3, 4), ok("c", "read", "[]", 5, 6));
