@@ -6,6 +6,7 @@ import io.nonet.observe.Freshness;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Optional;
@@ -105,9 +106,13 @@ record Recorder(String client, String agent, Timeline timeline) {
         }
 
         static String error(ClientException e) {
-            Throwable cause = e.getCause();
-            String noAnswer = cause == null ? "connection" : cause.getClass().getSimpleName();
-            return e instanceof ApiException answer ? Integer.toString(answer.status()) : noAnswer;
+            if (e instanceof ApiException answer) {
+                return Integer.toString(answer.status());
+            }
+            if (e.getCause() instanceof InterruptedIOException) {
+                return "timeout";
+            }
+            return e.getCause() instanceof ConnectException ? "refused" : "connection";
         }
     }
 }

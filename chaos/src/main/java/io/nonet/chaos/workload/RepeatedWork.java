@@ -52,6 +52,11 @@ public final class RepeatedWork implements AutoCloseable {
         }
     }
 
+    /** Starts no more runs; does not wait for running ones. */
+    void stop() {
+        threads.shutdown();
+    }
+
     /**
      * Stops all tasks and waits for running ones. Safe to repeat.
      *
@@ -59,7 +64,7 @@ public final class RepeatedWork implements AutoCloseable {
      */
     @Override
     public void close() {
-        threads.shutdown();
+        stop();
         try {
             threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             requireGoing();

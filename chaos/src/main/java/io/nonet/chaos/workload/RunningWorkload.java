@@ -51,6 +51,11 @@ public final class RunningWorkload implements AutoCloseable {
         return clients.finalCalls().get();
     }
 
+    /** Makes the clients start no more calls; does not wait for those in progress. */
+    public void stopCalls() {
+        clients.callers().stop();
+    }
+
     /** The history of its clients' calls so far. */
     public History history() {
         return Histories.of(timeline.snapshot(), workload.model()).only(prefix);

@@ -123,11 +123,16 @@ final class TortureRunner implements AutoCloseable {
 
     private void healAll(String command) {
         terminal.say("nonet: interrupted; healing everything ...");
+        RunningWorkload running = runningWorkload;
+        if (running != null) {
+            // First, since their load slows down the healing.
+            running.stopCalls();
+        }
         List<String> left = nemesis.stop();
         left.forEach(problem -> terminal.say("nonet: not healed: " + problem));
         terminal.say(left.isEmpty() ? "nonet: all faults are healed" : "nonet: heal the rest: " + command);
-        RunningWorkload running = runningWorkload;
         if (running != null) {
+            terminal.say("nonet: stopping the workload ...");
             running.close();
             terminal.say("nonet: the workload is stopped");
         }
@@ -170,6 +175,7 @@ final class TortureRunner implements AutoCloseable {
      * @param ready whether the cluster is ready, so that the clients can read the final state
      */
     private WorkloadResult judge(RunningWorkload running, Workload kind, boolean ready) {
+        terminal.say("nonet: waiting for the last results of the workload ...");
         Optional<String> unsettled = ready ? running.settle() : Optional.of("the cluster is not ready");
         running.close();
         WorkloadResult result;
