@@ -24,6 +24,7 @@
 <p class="tools"><button type="button" id="heal-all">Heal all faults</button> <output id="busy" aria-live="polite"></output></p>
 <p class="refused" id="refused" role="alert"></p>
 <ul class="faults" id="faults"></ul>
+<p class="reason" id="lost"></p>
 </section>
 <section aria-labelledby="h-nodes"><h2 id="h-nodes">Nodes</h2>
 <div class="cards" id="nodes"></div>

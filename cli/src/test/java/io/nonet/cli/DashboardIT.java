@@ -84,7 +84,7 @@ class DashboardIT {
 
     @Test
     @Order(1)
-    void buttonsPauseAnAgentAndHealIt() {
+    void buttonsPauseAnAgentAndHealIt() throws IOException, InterruptedException {
         open();
         shows(NO_FAULTS, "");
         shows("#state", "✓ ready");
@@ -94,6 +94,12 @@ class DashboardIT {
         assertThat(driver.findElements(By.cssSelector(NO_FAULTS))).isEmpty();
         shows("#nodes", "no answer");
         shows("#said", "f1 confirmed: ");
+
+        assertThat(text("#lost")).isEmpty();
+        assertThat(TestingCommand.start(folder, "exec", "--name", NAME, "nomad-client-0", "--", "sv", "cont", "consul")
+                        .exitCode())
+                .isEqualTo(ExitCode.OK);
+        shows("#lost", "f1 is no longer in place on nomad-client-0");
 
         press("//*[@id='faults']//button[text()='Heal']");
         shows(NO_FAULTS, "");

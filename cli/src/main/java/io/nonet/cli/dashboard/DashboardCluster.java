@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
@@ -45,6 +47,8 @@ final class DashboardCluster implements AutoCloseable {
     /** The time-out for a list of allocations. A working agent answers in milliseconds. */
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final Duration LOST_FAULTS_INTERVAL = Duration.ofSeconds(3);
+
     private final FaultyCluster cluster;
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
     /** Descriptions of the running action and of those that wait. */
@@ -53,6 +57,8 @@ final class DashboardCluster implements AutoCloseable {
     private final Deque<String> messages = new ConcurrentLinkedDeque<>();
     /** Why the cluster was not ready at the last complete check. During a fault such a check takes long, since agents answer late. */
     private volatile List<String> readinessProblems = List.of();
+
+    private volatile Instant lostFaultsAskedAt = Instant.EPOCH;
 
     DashboardCluster(FaultyCluster cluster) {
         this.cluster = cluster;
@@ -67,6 +73,7 @@ final class DashboardCluster implements AutoCloseable {
     Map<String, Supplier<ObjectNode>> queries() {
         return Map.of(
                 "faults", this::faults,
+                "lost faults", this::lostFaults,
                 "nodes", () -> nodes(ClusterStatus.nodes(cluster.cluster())),
                 "readiness", this::readiness,
                 "allocations", this::allocations);
@@ -81,12 +88,30 @@ final class DashboardCluster implements AutoCloseable {
         return json;
     }
 
+    /** Warnings about faults that are no longer in place. Asks the nodes only every few seconds, and not while an action changes them. */
+    private ObjectNode lostFaults() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        Instant now = cluster.context().clock().instant();
+        Chaos chaos = cluster.chaos();
+        List<ActiveFault> active = chaos.active();
+        if (active.isEmpty() || !pending.isEmpty()) {
+            json.putArray("lost");
+        } else if (now.isAfter(lostFaultsAskedAt.plus(LOST_FAULTS_INTERVAL))) {
+            lostFaultsAskedAt = now;
+            FaultsCommand.warnings(chaos.adrift(), chaos.drifts(active)).forEach(json.putArray("lost")::add);
+        }
+        return json;
+    }
+
     /** The nodes, and whether the cluster is ready: it is not if an agent has failed, whatever the last complete check found. */
     ObjectNode nodes(List<ClusterStatus.NodeStatus> nodes) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.set("nodes", ClusterStatus.json(nodes));
         Set<String> problems = new LinkedHashSet<>(ClusterStatus.problems(nodes));
-        problems.addAll(readinessProblems);
+        // As in nonet status: while a machine is down, the complete check only adds that its agents do not answer.
+        if (nodes.stream().allMatch(ClusterStatus.NodeStatus::up)) {
+            problems.addAll(readinessProblems);
+        }
         json.put("ready", problems.isEmpty());
         problems.forEach(json.putArray("problems")::add);
         return json.put("seenAt", cluster.context().clock().instant().toString());

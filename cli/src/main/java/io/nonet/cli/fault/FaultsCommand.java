@@ -74,11 +74,11 @@ public final class FaultsCommand extends ClusterCommand {
      * @param adrift the nodes that have lost network faults
      * @param drifts the results for all other faults
      */
-    static List<String> warnings(List<String> adrift, List<Drift> drifts) {
+    public static List<String> warnings(List<String> adrift, List<Drift> drifts) {
         List<String> warnings = new ArrayList<>();
         if (!adrift.isEmpty()) {
             warnings.add("Network faults are no longer in place on " + String.join(", ", adrift)
-                    + ", so their proof is out of date. Restore them with --reapply, or heal them.");
+                    + ", so their proof is out of date. Restore them with nonet faults --reapply, or heal them.");
         }
         for (Drift drift : drifts) {
             String id = drift.fault().id();

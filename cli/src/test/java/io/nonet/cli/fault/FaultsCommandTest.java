@@ -44,7 +44,7 @@ class FaultsCommandTest {
         assertThat(FaultsCommand.warnings(List.of("consul-0", "consul-1"), List.of(LOST)))
                 .containsExactly(
                         "Network faults are no longer in place on consul-0, consul-1, so their proof is out of date."
-                                + " Restore them with --reapply, or heal them.",
+                                + " Restore them with nonet faults --reapply, or heal them.",
                         "f2 is no longer in place on consul-2, so its proof is out of date. Heal f2.");
     }
 

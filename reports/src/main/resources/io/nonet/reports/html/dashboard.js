@@ -66,7 +66,7 @@
   };
   const leader = (state, service) => state.nodes.filter(node => node[service] && node[service].leader).map(node => node.name).join(', ') || 'none';
   // The server checks each part of the cluster separately, so some may be unknown yet.
-  const nothing = { problems: [], nodes: [], allocations: [], faults: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
+  const nothing = { problems: [], nodes: [], allocations: [], faults: [], lost: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
   // While agents do not answer, the readiness check takes long.
   const asOf = state => (Date.parse(state.seenAt) - Date.parse(state.readySeenAt) > 3000 ? `, as of ${state.readySeenAt.slice(11, 19)}` : '');
   const show = news => {
@@ -82,6 +82,7 @@
     at('running').textContent = running.length;
     at('seen-at').textContent = state.seenAt.slice(11, 19);
     at('active-faults').textContent = state.faults.length;
+    at('lost').textContent = state.lost.join('\n');
     at('busy').textContent = state.busy.join(', ');
     put('faults', state.faults.length === 0 ? [make('li', 'No active faults.', 'empty')] : state.faults.map(fault => {
       const line = make('li');
