@@ -52,7 +52,7 @@
 @for(var image : run.started().images().entrySet())
 <div><dt>${image.getKey()}</dt><dd title="${image.getValue()}">${Words.digest(image.getValue())}</dd></div>
 @endfor
-<div><dt>Checks</dt><dd>@if(run.checks().isEmpty())none@else${run.passedChecks().size()} of ${run.checks().size()} held@endif</dd></div>
+<div><dt>Checks</dt><dd>@if(run.checks().isEmpty())none@else${run.passedChecks().size()} of ${run.checks().size()} held${run.leftOut().results() > 0 ? ", of those on this page" : ""}@endif</dd></div>
 @if(!run.faults().isEmpty())<div><dt>Faults</dt><dd>${run.allFaults()}</dd></div>@endif
 @if(run.requests().total().total() > 0)<div><dt>Requests</dt><dd>${run.requests().total().total()}</dd></div>@endif
 </dl>

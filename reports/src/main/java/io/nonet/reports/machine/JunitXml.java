@@ -141,7 +141,11 @@ public final class JunitXml {
     }
 
     private static String output(RunReport run) {
-        List<String> lines = new ArrayList<>(Narrative.of(run).story());
+        Narrative narrative = Narrative.of(run);
+        List<String> lines = new ArrayList<>(narrative.story());
+        if (run.passed() && !narrative.reason().isEmpty()) {
+            lines.add(narrative.reason());
+        }
         lines.add("run: " + run.started().runId());
         lines.add("run it again: " + run.started().command());
         for (CheckResult check : run.checks()) {

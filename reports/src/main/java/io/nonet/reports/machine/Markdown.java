@@ -46,8 +46,13 @@ public final class Markdown {
         List<RunReport> worstFirst = runs.stream().sorted(RunReport.WORST_FIRST).toList();
         for (RunReport run : worstFirst) {
             String verdict = icon(run) + " " + run.ending().word();
-            String checks = run.passedChecks().size() + " of " + run.checks().size();
-            String why = run.passed() ? "" : text(Narrative.of(run).outcome());
+            String checks = run.passedChecks().size() + " of " + run.checks().size()
+                    + (run.leftOut().results() > 0 ? " kept in the report" : "");
+            // The reason of a run that passed may say what it did not prove.
+            String why = text(
+                    run.passed()
+                            ? Narrative.of(run).reason()
+                            : Narrative.of(run).outcome());
             out.append(row(verdict, text(run.title()), Words.seconds(run.endNanos()), checks, why));
         }
         out.append("\n");
@@ -63,6 +68,9 @@ public final class Markdown {
     private static void body(RunReport run, StringBuilder out) {
         Narrative narrative = Narrative.of(run);
         out.append("**" + text(narrative.outcome()) + "**\n\n");
+        if (run.passed() && !narrative.reason().isEmpty()) {
+            out.append(text(narrative.reason()) + "\n\n");
+        }
         for (String sentence : narrative.story()) {
             out.append("- " + text(sentence) + "\n");
         }

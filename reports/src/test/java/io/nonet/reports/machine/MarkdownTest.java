@@ -39,6 +39,16 @@ class MarkdownTest {
     }
 
     @Test
+    void saysWhatAPassedRunDidNotProve() {
+        String reason = "no request succeeded during f5, so nothing is proved about it";
+
+        assertThat(markdown(new TestingRun()
+                        .at(1, Check.of("ready", true, "yes", "yes"))
+                        .at(2, new RunFinished(Verdict.PASSED, reason))))
+                .contains(reason);
+    }
+
+    @Test
     void saysHowManyLinesOfAFailureItLeavesOut() {
         Check failed = new Check("long", false, Optional.empty(), Optional.of("line\n".repeat(15)), Optional.empty());
 
