@@ -1,5 +1,7 @@
 package io.nonet.client;
 
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,17 @@ public abstract sealed class ClientException extends RuntimeException
     ClientException(ApiCallName call, String what, @Nullable Throwable cause) {
         super(call + " " + what, cause);
         this.call = call;
+    }
+
+    /** For the record of a request: the answer's status, {@code timeout}, {@code refused} or {@code connection}. */
+    public final String inOneWord() {
+        if (this instanceof ApiException answer) {
+            return Integer.toString(answer.status());
+        }
+        if (getCause() instanceof InterruptedIOException) {
+            return "timeout";
+        }
+        return getCause() instanceof ConnectException ? "refused" : "connection";
     }
 
     /** The HTTP method, in capitals. */

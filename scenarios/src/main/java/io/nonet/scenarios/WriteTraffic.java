@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ApiException;
-import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
@@ -22,7 +21,6 @@ import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +102,7 @@ final class WriteTraffic implements AutoCloseable {
             writer.write(key, value);
         } catch (ClientException e) {
             outcome = outcome(e);
-            error = Optional.of(error(e));
+            error = Optional.of(e.inOneWord());
         }
         long end = timeline.nanos();
         if (outcome == Outcome.OK) {
@@ -128,16 +126,6 @@ final class WriteTraffic implements AutoCloseable {
     private static Outcome outcome(ClientException e) {
         boolean refused = e instanceof ApiException answer && answer.isNoLeader();
         return refused || e.getCause() instanceof ConnectException ? Outcome.FAIL : Outcome.INFO;
-    }
-
-    private static String error(ClientException e) {
-        if (e instanceof ApiException answer) {
-            return Integer.toString(answer.status());
-        }
-        if (e instanceof ApiUnreachableException && e.getCause() instanceof InterruptedIOException) {
-            return "timeout";
-        }
-        return e.getCause() instanceof ConnectException ? "refused" : "connection";
     }
 
     Map<String, String> acknowledged() {

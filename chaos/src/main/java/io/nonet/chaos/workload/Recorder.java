@@ -6,7 +6,6 @@ import io.nonet.observe.Freshness;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
-import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Optional;
@@ -76,7 +75,7 @@ record Recorder(String client, String agent, Timeline timeline) {
             try {
                 return call.get();
             } catch (ClientException e) {
-                return new CallResult(Outcome.INFO, value, Optional.of(error(e)), freshness);
+                return new CallResult(Outcome.INFO, value, Optional.of(e.inOneWord()), freshness);
             }
         }
 
@@ -93,7 +92,7 @@ record Recorder(String client, String agent, Timeline timeline) {
             boolean noLeader = e instanceof ApiException answer && answer.isNoLeader();
             boolean noEffect = noLeader || e.getCause() instanceof ConnectException;
             return new CallResult(
-                    noEffect ? Outcome.FAIL : Outcome.INFO, value, Optional.of(error(e)), Optional.empty());
+                    noEffect ? Outcome.FAIL : Outcome.INFO, value, Optional.of(e.inOneWord()), Optional.empty());
         }
 
         /** Makes a write that returns whether the cluster accepted it. */
@@ -103,16 +102,6 @@ record Recorder(String client, String agent, Timeline timeline) {
             } catch (ClientException e) {
                 return failedWrite(value, e);
             }
-        }
-
-        static String error(ClientException e) {
-            if (e instanceof ApiException answer) {
-                return Integer.toString(answer.status());
-            }
-            if (e.getCause() instanceof InterruptedIOException) {
-                return "timeout";
-            }
-            return e.getCause() instanceof ConnectException ? "refused" : "connection";
         }
     }
 }

@@ -88,7 +88,7 @@ record SetClient(Recorder recorder, Registers registers, SetKeys keys, Random ra
         try {
             before = registers.read(key, Consistency.DEFAULT);
         } catch (ClientException e) {
-            return CallResult.refused(value, CallResult.error(e));
+            return CallResult.refused(value, e.inOneWord());
         }
         ArrayNode elements = elements(before);
         if (elements.size() >= SetKeys.MAX_ELEMENTS) {
