@@ -81,10 +81,8 @@ download() {
 
 # shown URL: prints an address without its user and password.
 shown() {
-    case $1 in
-        *@*) echo "${1%%//*}//${1##*@}" ;;
-        *) echo "$1" ;;
-    esac
+    local login='^([a-z]+://)?[^/]*@(.*)$'
+    if [[ $1 =~ $login ]]; then echo "${BASH_REMATCH[1]}${BASH_REMATCH[2]}"; else echo "$1"; fi
 }
 
 # get URL: downloads a file. If that fails, sets "refusal" to the reason. A site that does not answer is not asked again,

@@ -44,8 +44,8 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Progra
             // Refused below, like an address without a host.
         }
         throw new EnvironmentUnusableException(
-                variable + ": expected an address such as " + official + ", found '" + given.replaceFirst("//.*@", "//")
-                        + "'.",
+                variable + ": expected an address such as " + official + ", found '"
+                        + given.replaceFirst("^(\\s*\\w+://)?.*@", "$1") + "'.",
                 "Correct it, or unset it.");
     }
 
