@@ -194,7 +194,7 @@ final class MachineImage {
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot build the machine image: " + FileErrors.reason(e),
+                    "Cannot build the machine image: " + FileErrors.fileAndReason(e),
                     "Check that bash is installed, and that the folder for temporary files is writable and has free space.",
                     e);
         } catch (InterruptedException e) {

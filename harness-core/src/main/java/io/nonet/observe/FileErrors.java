@@ -52,7 +52,14 @@ public final class FileErrors {
         return Objects.requireNonNullElse(message, error.toString());
     }
 
-    /** The same for a line of a file that must have one JSON object in each line. */
+    /** The reason with the file that it is about, if that is known; for a message that names only a folder, or no file. */
+    public static String fileAndReason(IOException error) {
+        String reason = reason(error);
+        String file = error instanceof FileSystemException ofFile ? ofFile.getFile() : null;
+        return file == null || reason.contains(file) ? reason : file + ": " + reason;
+    }
+
+    /** The reason for a line of a file that must have one JSON object in each line. */
     public static String reasonInLine(JsonProcessingException error) {
         return error.getOriginalMessage().startsWith("Unexpected end-of-input")
                 ? "the line ends too early. Put each object on one line, as jq --compact-output does"

@@ -360,7 +360,7 @@ public record JobFile(
             });
         } catch (IOException e) {
             throw new JobFileException(
-                    "Cannot read the files in the folder of " + jobFile + ": " + FileErrors.reason(e), e);
+                    "Cannot read the files in the folder of " + jobFile + ": " + FileErrors.fileAndReason(e), e);
         }
         return found;
     }

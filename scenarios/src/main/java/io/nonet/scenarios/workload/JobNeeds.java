@@ -196,7 +196,7 @@ public record JobNeeds(
             machine.unpack(archive, target);
         } catch (IOException e) {
             throw new JobFileException(
-                    "Cannot copy folder " + folder + " into a host volume: " + FileErrors.reason(e), e);
+                    "Cannot copy folder " + folder + " into a host volume: " + FileErrors.fileAndReason(e), e);
         }
     }
 
