@@ -117,20 +117,18 @@ final class TortureRunner implements AutoCloseable {
 
     private void stop() {
         stopCheck();
+        // Before all else, which their load would slow down.
+        Optional.ofNullable(runningWorkload).ifPresent(RunningWorkload::stopCalls);
         healCommand.ifPresent(this::healAll);
         Launch.finish(record, Verdict.INCONCLUSIVE, "interrupted", terminal);
     }
 
     private void healAll(String command) {
         terminal.say("nonet: interrupted; healing everything ...");
-        RunningWorkload running = runningWorkload;
-        if (running != null) {
-            // First, since their load slows down the healing.
-            running.stopCalls();
-        }
         List<String> left = nemesis.stop();
         left.forEach(problem -> terminal.say("nonet: not healed: " + problem));
         terminal.say(left.isEmpty() ? "nonet: all faults are healed" : "nonet: heal the rest: " + command);
+        RunningWorkload running = runningWorkload;
         if (running != null) {
             terminal.say("nonet: stopping the workload ...");
             running.close();
