@@ -113,7 +113,7 @@ final class JobAdvice {
                     }"""),
             new Rule(
                     "count",
-                    "Run at least two instances. Requests failed while the only one was down.",
+                    "Run at least two instances. The service was down together with its only one.",
                     (symptoms, group, job) -> (CLIENT_DISTURBANCES.contains(symptoms.disturbance())
                                     || symptoms.disturbance() == KILLED_TASK)
                             && (symptoms.silent() || symptoms.failedDuringStop())
@@ -193,6 +193,14 @@ final class JobAdvice {
 
     private static boolean isSystem(JsonNode job) {
         return job.path("Type").asText().equals("system");
+    }
+
+    /** Advice for a service that got no requests, and had no healthy instance: nothing that only helps single requests. */
+    static List<Advice> forOutage(Symptoms symptoms, JobSpec spec) {
+        return of(symptoms, spec).stream()
+                .filter(advice ->
+                        !Set.of("shutdown_delay", "kill_timeout", "check").contains(advice.stanza()))
+                .toList();
     }
 
     /** Advice for a job that survived: if no request failed while instances stopped, that may be luck. */

@@ -211,6 +211,7 @@ public enum JobDisturbance {
 
     private static void killTask(JobTrial trial) {
         Task victim = Task.pickRunning(trial.job.nomad(), trial.job.running(), trial.random);
+        trial.hits(List.of(victim.allocation()));
         Optional<TaskState.Event> before = victim.reload().lastEvent("Terminated");
         trial.step("kill " + victim.description(), victim::kill);
         trial.step("wait until the task has ended", () -> await("the end of the task", SOON)

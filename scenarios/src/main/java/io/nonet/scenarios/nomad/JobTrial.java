@@ -164,7 +164,16 @@ final class JobTrial implements ClusterStory {
         List<String> busiest = clients.stream()
                 .filter(client -> Collections.frequency(nodes, client) == most)
                 .toList();
-        return cluster().topology().node(busiest.get(random.nextInt(busiest.size())));
+        NodeSpec client = cluster().topology().node(busiest.get(random.nextInt(busiest.size())));
+        hits(job.runningOn(client));
+        return client;
+    }
+
+    /** Warns of each service that the disturbance misses, since it hits only these allocations. */
+    void hits(List<Allocation> allocations) {
+        planned.servicesOutside(allocations)
+                .forEach(service -> story.warn(disturbance.label() + " shows nothing about service " + service
+                        + ": it hit none of its instances."));
     }
 
     /** Waits until all allocations run on other clients. Does nothing for a system job: it runs once on each client. */
@@ -306,24 +315,28 @@ final class JobTrial implements ClusterStory {
             advice.addAll(
                     requests.problems(disturbance).isEmpty()
                             ? JobAdvice.forSurvivor(disturbance, planned.instances(service), planned.groupsOf(service))
-                            : advice(service, requests.failed().size(), requests.silence()));
+                            : JobAdvice.of(
+                                    symptoms(service, requests.failed().size(), requests.silence()),
+                                    planned.groupsOf(service)));
         }
-        problems.forbiddenOutages().forEach((service, outage) -> advice.addAll(advice(service, 1, outage)));
+        problems.forbiddenOutages()
+                .forEach((service, outage) ->
+                        advice.addAll(JobAdvice.forOutage(symptoms(service, 1, outage), planned.groupsOf(service))));
         Symptoms ofJob = new Symptoms(disturbance, 0, false, recovered, 0, false, Optional.empty());
         advice.addAll(JobAdvice.of(ofJob, job.spec()));
         return advice.stream().distinct().toList();
     }
 
-    private List<Advice> advice(String service, int failedRequests, Duration silence) {
-        JobSpec groups = planned.groupsOf(service);
-        List<String> names = groups.json()
+    private Symptoms symptoms(String service, int failedRequests, Duration silence) {
+        List<String> names = planned.groupsOf(service)
+                .json()
                 .path("TaskGroups")
                 .valueStream()
                 .map(group -> group.path("Name").asText())
                 .toList();
         List<Allocation> own =
                 before.stream().filter(one -> names.contains(one.taskGroup())).toList();
-        Symptoms symptoms = new Symptoms(
+        return new Symptoms(
                 disturbance,
                 failedRequests,
                 JobProblems.isTooLong(silence),
@@ -331,7 +344,6 @@ final class JobTrial implements ClusterStory {
                 planned.instances(service),
                 own.stream().map(Allocation::nodeName).distinct().count() == 1,
                 killedTask(own));
-        return JobAdvice.of(symptoms, groups);
     }
 
     /** A task that Nomad told to stop, and then killed since it was still running. */

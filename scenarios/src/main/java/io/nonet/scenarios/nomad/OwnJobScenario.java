@@ -24,9 +24,7 @@ import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.WorkloadStory;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,7 +44,7 @@ import org.junit.jupiter.api.Test;
 @NonetTest
 @Scenario(
         name = "own-job",
-        summary = "Your own job (--job FILE) survives a killed task and a drained client.",
+        summary = "Your own job (--job FILE) survives a kill and a drain, or completes.",
         typicalSeconds = 20)
 public record OwnJobScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
     /** Between two checks for overlapping allocations. */
@@ -130,9 +128,8 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         if (pages.isEmpty()) {
             measure("requests", 0, "requests");
         }
-        Map<ServicePage, ServiceTraffic> traffic = new LinkedHashMap<>();
-        try {
-            pages.forEach(page -> traffic.put(page, workload.askFor(page)));
+        try (JobTraffic all = new JobTraffic()) {
+            var traffic = all.start(pages, workload::askFor);
             traffic.forEach(this::requireNoFailuresYet);
             drainAClient(job, planned.count());
             long drained = now();
@@ -146,17 +143,15 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                     workload.noneFailed(prefix, clients, delays ? "" : SHUTDOWN_DELAY);
                 }
             });
-        } finally {
-            traffic.values().forEach(ServiceTraffic::close);
         }
     }
 
     private void requireNoFailuresYet(ServicePage page, ServiceTraffic traffic) {
         if (page.instances() > 1) {
             traffic.awaitAnswers();
-            premise("no request failed before the drain", () -> assertThat(
+            premise("no request to " + page.service() + " failed before the drain", () -> assertThat(
                             traffic.failures().stream().limit(FAILURES_SHOWN))
-                    .as("failed requests to %s", page.service())
+                    .as("failed requests")
                     .isEmpty());
         }
     }

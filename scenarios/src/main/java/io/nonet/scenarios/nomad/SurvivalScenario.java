@@ -20,9 +20,7 @@ import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -64,10 +62,9 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
         try (comparison) {
             RunningJob job = runAndAwaitHealthy(planned);
             planned.warnings(pages).forEach(story::warn);
-            Map<ServicePage, ServiceTraffic> traffic = new LinkedHashMap<>();
-            try {
-                pages.forEach(
-                        page -> traffic.put(page, ServiceTraffic.discovering(cluster, page.service(), page.path())));
+            try (JobTraffic clients = new JobTraffic()) {
+                var traffic =
+                        clients.start(pages, page -> ServiceTraffic.discovering(cluster, page.service(), page.path()));
                 traffic.forEach(this::requireAnswers);
                 for (JobDisturbance disturbance : disturbances) {
                     step(
@@ -77,8 +74,6 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
                     cluster.timeline().record(result);
                     results.add(result);
                 }
-            } finally {
-                traffic.values().forEach(ServiceTraffic::close);
             }
         }
         judge(results);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
@@ -373,7 +374,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
      */
     public List<ServicePage> pages(Optional<String> service, Optional<String> path) {
         List<String> names = JobService.inConsul(spec).stream()
-                .filter(one -> !one.hasVariableInName())
+                .filter(one -> !one.hasVariableInName() && instances(one.name()) > 0)
                 .map(JobService::name)
                 .distinct()
                 .toList();
@@ -400,13 +401,15 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         return spec.with(job -> job.withArray("TaskGroups").removeIf(group -> !groups.contains(text(group, "Name"))));
     }
 
-    /** A warning for each service that gets no requests if clients request these pages. Its short outages go unnoticed. */
+    /** A warning for each service that gets no requests if clients request these pages. Its outages may go unnoticed. */
     public List<String> warnings(List<ServicePage> asked) {
         Stream<String> inConsul = JobService.inConsul(spec).stream()
+                .filter(service -> instances(service.name()) > 0)
                 .filter(service ->
                         asked.stream().noneMatch(page -> page.service().equals(service.name())))
                 .map(service -> untested(service.name()) + whyNotAsked(service));
         Stream<String> inNomad = JobService.inNomad(spec).stream()
+                .filter(service -> instances(service.name()) > 0)
                 .map(service -> untested(service.name()) + "clients find services only in Consul.");
         return Stream.concat(inConsul, inNomad).distinct().toList();
     }
@@ -422,7 +425,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
     }
 
     private static String untested(String service) {
-        return "Short outages of service " + service + " go unnoticed. It gets no requests, because ";
+        return "Outages of service " + service + " may go unnoticed. It gets no requests, because ";
     }
 
     private ServicePage page(String service, String path) {
@@ -436,9 +439,23 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
                 .sum();
     }
 
+    /** The names of the services that have instances, but none in these allocations. */
+    public List<String> servicesOutside(List<Allocation> allocations) {
+        Set<String> groups = allocations.stream().map(Allocation::taskGroup).collect(Collectors.toSet());
+        return services()
+                .map(JobService::name)
+                .distinct()
+                .filter(name -> instances(name) > 0)
+                .filter(name -> registrations(name).noneMatch(service -> groups.contains(service.group())))
+                .toList();
+    }
+
     private Stream<JobService> registrations(String name) {
-        return Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream())
-                .filter(service -> service.name().equals(name));
+        return services().filter(service -> service.name().equals(name));
+    }
+
+    private Stream<JobService> services() {
+        return Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream());
     }
 
     /**

@@ -194,15 +194,21 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
         Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
                 .map(JobService::name)
                 .collect(Collectors.toCollection(TreeSet::new));
+        List<Allocation> allocations = allocations();
         inConsul.stream()
-                .filter(service -> namesInConsul(service).stream()
-                        .anyMatch(
-                                name -> !cluster.consul().health().passing(name).isEmpty()))
+                .filter(service -> hasPassingInstance(service, allocations))
                 .forEach(service -> down.remove(service.name()));
         inNomad.stream()
                 .filter(service -> healthyGroups.contains(service.group()))
                 .forEach(service -> down.remove(service.name()));
         return down;
+    }
+
+    /** Only instances of these allocations count: a name with a variable also matches other services. */
+    private boolean hasPassingInstance(JobService service, List<Allocation> allocations) {
+        return namesInConsul(service).stream()
+                .flatMap(name -> cluster.consul().health().passing(name).stream())
+                .anyMatch(instance -> allocations.stream().anyMatch(one -> service.matches(instance, one)));
     }
 
     /** A client of the first Nomad server's agent, in the job's namespace. */

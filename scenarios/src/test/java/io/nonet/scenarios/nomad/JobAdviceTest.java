@@ -127,6 +127,15 @@ class JobAdviceTest {
                 .isEmpty();
     }
 
+    @Test
+    void advisesNoDelayAndNoHttpCheckForAnOutageWithoutRequests() {
+        Symptoms symptoms = new Symptoms(JobDisturbance.DRAINED_CLIENT, 1, false, true, 1, true, Optional.empty());
+
+        assertThat(JobAdvice.forOutage(symptoms, job("'Services':[{'Name':'db'}]")))
+                .extracting(Advice::stanza)
+                .containsExactly("count");
+    }
+
     private static JobSpec job(String group) {
         String json =
                 "{'ID':'j','TaskGroups':[{'Name':'g','Tasks':[{'Name':'web','KillTimeout':null}]," + group + "}]}";

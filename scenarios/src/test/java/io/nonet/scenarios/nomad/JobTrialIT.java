@@ -13,10 +13,7 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,7 +24,7 @@ class JobTrialIT {
     static final NonetExtension NONET =
             NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
 
-    /** Takes the group's name, its number of canaries, whether it has any, and its service's provider. */
+    /** Takes the group's name, its number of canaries, whether it has any, its service's provider, and the end of that service's name. */
     private static final String GROUP = """
             group "%1$s" {
               shutdown_delay = "3s"
@@ -40,7 +37,7 @@ class JobTrialIT {
                 port "http" {}
               }
               service {
-                name     = "%1$s"
+                name     = "%1$s%5$s"
                 port     = "http"
                 provider = "%4$s"
                 check {
@@ -62,34 +59,30 @@ class JobTrialIT {
 
     @Test
     void onlyTheServiceWithACanarySurvivesAnUpdate(Cluster cluster, Story story, Random random) {
-        String groups = GROUP.formatted("web", 1, true, "consul")
-                + GROUP.formatted("api", 0, false, "consul")
-                + GROUP.formatted("db", 0, false, "nomad");
+        // The name of the last service also matches web.
+        String groups = GROUP.formatted("web", 1, true, "consul", "")
+                + GROUP.formatted("api", 0, false, "consul", "")
+                + GROUP.formatted("db", 0, false, "nomad", "")
+                + GROUP.formatted("w", 0, false, "consul", "${node.datacenter}");
         JobFile file = new JobFile("shop.nomad", "job \"shop\" {\ndatacenters = [\"dc1\"]\n" + groups + "}");
         PlannedJob planned = PlannedJob.planLasting(cluster, file);
         RunningJob job = RunningJob.run(cluster, planned.spec());
-        JobTrial.awaitHealthy(job, 3);
-        Map<ServicePage, ServiceTraffic> traffic = new LinkedHashMap<>();
-        try {
-            for (ServicePage page : planned.pages()) {
-                ServiceTraffic clients = ServiceTraffic.discovering(cluster, page.service());
-                traffic.put(page, clients);
-                await("answers", SOON).until(() -> clients.answersSince(0) > 0);
-            }
+        JobTrial.awaitHealthy(job, 4);
+        try (JobTraffic all = new JobTraffic()) {
+            var traffic = all.start(planned.pages(), page -> ServiceTraffic.discovering(cluster, page.service()));
+            await("answers", SOON).until(() -> traffic.values().stream().allMatch(one -> one.answersSince(0) > 0));
 
             JobTried tried = new JobTrial(JobDisturbance.ROLLING_UPDATE, story, random, planned, job, traffic).run();
 
             assertThat(tried.verdict()).isEqualTo(Verdict.FAILED);
             assertThat(tried.reason())
                     .startsWith("service api: ")
-                    .contains("service db had no healthy instance")
+                    .contains("service db had no healthy instance", "service w${node.datacenter} had no")
                     .doesNotContain("service web");
             assertThat(tried.advice())
                     .allMatch(advice -> advice.lines().contains("canary"))
                     .extracting(advice -> advice.lines().lines().findFirst().orElseThrow())
-                    .containsExactly("group \"api\" {", "group \"db\" {");
-        } finally {
-            traffic.values().forEach(ServiceTraffic::close);
+                    .containsExactly("group \"api\" {", "group \"db\" {", "group \"w\" {");
         }
     }
 }

@@ -137,6 +137,16 @@ class PlannedJobTest {
     }
 
     @Test
+    void leavesOutAServiceWithoutInstances() {
+        JobSpec spec = TestingJob.job(
+                "{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'off', 'Services': [{'Name': 'old'}]}");
+        PlannedJob planned = new PlannedJob(spec, Map.of("web", 1, "off", 0));
+
+        assertThat(planned.warnings(List.of())).singleElement().asString().contains("service shop");
+        assertThat(planned.servicesOutside(List.of())).containsExactly("shop");
+    }
+
+    @Test
     void aServiceHasTheGroupsThatRegisterIt() {
         JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'worker'}");
 
