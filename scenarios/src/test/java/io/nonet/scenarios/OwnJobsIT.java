@@ -277,6 +277,18 @@ class OwnJobsIT {
         assertThat(work).hasCompletedAllocations(times);
     }
 
+    @Test
+    void aBatchJobThatWasStoppedHasNotCompleted(Cluster cluster) {
+        RunningJob work = RunningJob.run(cluster, job("work", "type = \"batch\"", sleeper("exec sleep 100000")));
+        await("its start", HEALTHY).until(() -> !work.running().isEmpty());
+
+        work.nomad().jobs().stop(work.id(), false);
+
+        await("its end", HEALTHY)
+                .until(() -> work.allocations().get(0).clientStatus().equals("complete"));
+        assertThat(work).hasCompletedAllocations(0);
+    }
+
     private static void awaitDeadTask(RunningJob job) {
         await("the end of a task", HEALTHY).until(() -> {
             job.requireTasksAlive();

@@ -1,6 +1,7 @@
 package io.nonet.scenarios.assertions;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.RunningJob;
 import java.util.LinkedHashMap;
@@ -18,7 +19,8 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     /**
      * The job runs exactly this many allocations, and each of them passes all checks of the job's services in Consul. Allocations that Nomad
-     * has told to stop do not count, though they may still be finishing their work.
+     * has told to stop do not count, though they may still be finishing their work. Nor do those on a machine that a {@code
+     * MachineFault} has powered off. Of other failures Nomad and Consul learn only after some seconds.
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
         isNotNull();
@@ -43,13 +45,14 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
 
     /**
      * A batch job is done: exactly this many allocations have completed, each once. The allocations of a {@code sysbatch} job all have the
-     * same name, so they are told apart by their clients.
+     * same name, so they are told apart by their clients. An allocation that Nomad stopped before its end, as in a drain, does not
+     * count, although its status is {@code complete}.
      */
     public RunningJobAssert hasCompletedAllocations(int count) {
         isNotNull();
         List<Allocation> all = actual.allocations();
         Map<String, Long> completed = all.stream()
-                .filter(allocation -> allocation.clientStatus().equals("complete"))
+                .filter(allocation -> allocation.clientStatus().equals("complete") && !wasCutShort(allocation))
                 .collect(Collectors.groupingBy(
                         allocation -> actual.spec().type().startsWith("sys")
                                 ? allocation.name() + " on " + allocation.nodeName()
@@ -61,6 +64,22 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     actual.id(), count, completed, listed(actual.health(), AllocationHealth::toString));
         }
         return this;
+    }
+
+    private static boolean wasCutShort(Allocation allocation) {
+        return !allocation.desiredStatus().equals("run")
+                && allocation.taskStates().values().stream().anyMatch(RunningJobAssert::wasKilledAtWork);
+    }
+
+    /** Nomad also kills sidecars once the work is done, and tasks that have ended already. */
+    private static boolean wasKilledAtWork(TaskState task) {
+        List<String> events = task.events().stream().map(TaskState.Event::type).toList();
+        int killing = events.indexOf("Killing");
+        if (killing < 0 || events.contains("Main Tasks Dead") || events.contains("Leader Task Dead")) {
+            return false;
+        }
+        int ended = events.subList(0, killing).lastIndexOf("Terminated");
+        return ended < 0 || events.subList(ended, killing).contains("Restarting");
     }
 
     /**

@@ -2,6 +2,9 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.ActiveFault;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.MachineFault;
 import io.nonet.client.ApiException;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
@@ -136,8 +139,16 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
                 .distinct()
                 .flatMap(name -> cluster.consul().health().service(name).stream())
                 .toList();
+        // The servers report their allocations as healthy for some more seconds.
+        List<String> poweredOff = Chaos.on(cluster).active().stream()
+                .map(ActiveFault::fault)
+                .filter(MachineFault.class::isInstance)
+                .flatMap(fault -> fault.targets().stream())
+                .toList();
         return allocations().stream()
-                .map(allocation -> AllocationHealth.of(this, allocation, inConsul, instances, inNomad))
+                .map(allocation -> allocation.isRunning() && poweredOff.contains(allocation.nodeName())
+                        ? new AllocationHealth(allocation, List.of("its machine is off"))
+                        : AllocationHealth.of(this, allocation, inConsul, instances, inNomad))
                 .toList();
     }
 

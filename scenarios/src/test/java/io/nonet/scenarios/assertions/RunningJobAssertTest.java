@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunningJobAssertTest {
     private static final String FIRST = "11111111-1111-1111-1111-111111111111";
@@ -67,6 +69,25 @@ class RunningJobAssertTest {
                 .hasMessageStartingWith(
                         "Expected job web to have completed 2 allocations, each once, but it completed {")
                 .hasMessageContaining("web.web[0]=2");
+    }
+
+    /** The events of a task whose allocation Nomad has stopped, and how many allocations count. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            Started;Killing;Terminated;Killed                , 0
+            Received;Killing                                 , 0
+            Started;Terminated;Restarting;Killing            , 0
+            Started;Terminated                               , 1
+            Started;Terminated;Killing                       , 1
+            Started;Main Tasks Dead;Killing;Terminated;Killed, 1
+            """)
+    void workThatNomadCutShortIsNotCompleted(String events, int completed) {
+        String state = Stream.of(events.split(";"))
+                .map(type -> "{\"Type\": \"" + type + "\"}")
+                .collect(Collectors.joining(",", "\"stop\", \"TaskStates\": {\"main\": {\"Events\": [", "]}}"));
+        runs(allocation(FIRST, 0, "complete").replace("\"run\"", state));
+
+        assertThat(job("batch")).hasCompletedAllocations(completed);
     }
 
     @Test
