@@ -13,25 +13,33 @@ import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A JUnit extension that gives each test a running cluster. Use {@link NonetTest}, or register it yourself with a topology built in
@@ -74,7 +82,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *   <li>{@code nonet.ryuk}: {@code false} turns Testcontainers' Ryuk off
  * </ul>
  */
-public final class NonetExtension implements BeforeEachCallback, ParameterResolver {
+public final class NonetExtension implements BeforeEachCallback, InvocationInterceptor, ParameterResolver {
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
             Cluster.class, TestSession::cluster,
@@ -113,6 +121,20 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         session(context);
     }
 
+    /** The dynamic tests of a factory share its run. JUnit does not tell the factory of their failures. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> test, DynamicTestInvocationContext dynamic, ExtensionContext context) throws Throwable {
+        try {
+            test.proceed();
+        } catch (Throwable failure) {
+            requireNonNull(context.getStore(NAMESPACE).get(TestSession.class, TestSession.class))
+                    .failures()
+                    .add(failure);
+            throw failure;
+        }
+    }
+
     /** Lets the constructor of a test class use the same cluster as the test. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
@@ -129,10 +151,9 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         Class<?> type = parameter.getParameter().getType();
         if (context.getTestMethod().isEmpty()) {
             throw new ParameterResolutionException(
-                    "A " + type.getSimpleName() + " can only be injected for one test, because the"
-                            + " cluster is reset before each test. Use a parameter of the test or of @BeforeEach, and one instance"
-                            + " of " + context.getRequiredTestClass().getSimpleName()
-                            + " for each test.");
+                    "A " + type.getSimpleName()
+                            + " can only be injected for one test, because the cluster is reset before each test."
+                            + " Use a parameter of the test or of @BeforeEach, not of @BeforeAll, @AfterAll or a constructor that runs once for the class.");
         }
         return requireNonNull(PARAMETERS.get(type)).apply(session(context));
     }
@@ -161,8 +182,7 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         TestRun run = TestRun.begin(
                 settings.runs(),
                 test.getSimpleName() + "-" + method,
-                AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), DisplayName.class)
-                        .map(DisplayName::value),
+                title(context),
                 Optional.of(seed),
                 recorded,
                 clusters.prepareImage(request),
@@ -177,11 +197,21 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         try {
             AnnotationSupport.findAnnotation(test, Scenario.class)
                     .ifPresent(scenario -> ScenarioDescription.requireVersions(scenario, recorded.topology()));
-            return new TestSession(context, run, seed, clusters.borrow(request, run));
+            return new TestSession(context, run, seed, clusters.borrow(request, run), new CopyOnWriteArrayList<>());
         } catch (RuntimeException | Error e) {
             run.finish(e, null);
             throw e;
         }
+    }
+
+    /** The test's own name in words. One of several invocations of a method also has JUnit's name for it, such as {@code [2] green}. */
+    private static Optional<String> title(ExtensionContext context) {
+        Method method = context.getRequiredTestMethod();
+        Optional<String> written =
+                AnnotationSupport.findAnnotation(method, DisplayName.class).map(DisplayName::value);
+        boolean oneOfSeveral =
+                context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent();
+        return oneOfSeveral ? Optional.of(written.orElse(method.getName()) + " " + context.getDisplayName()) : written;
     }
 
     private ClusterRequest request(ExtensionContext context, RunSettings settings) {
@@ -224,8 +254,13 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         return context;
     }
 
-    /** A test with its run and its cluster. It is in JUnit's store, which closes it at the end of the test. */
-    private record TestSession(ExtensionContext context, TestRun run, long seed, BorrowedCluster borrowed)
+    /**
+     * A test with its run and its cluster. It is in JUnit's store, which closes it at the end of the test.
+     *
+     * @param failures of its dynamic tests
+     */
+    private record TestSession(
+            ExtensionContext context, TestRun run, long seed, BorrowedCluster borrowed, List<Throwable> failures)
             implements AutoCloseable {
         Cluster cluster() {
             return borrowed.cluster();
@@ -234,7 +269,10 @@ public final class NonetExtension implements BeforeEachCallback, ParameterResolv
         @Override
         public void close() {
             try (borrowed) {
-                run.finish(context.getExecutionException().orElse(null), cluster());
+                // A failure counts before a test that was only aborted.
+                Optional<Throwable> worst = Stream.concat(context.getExecutionException().stream(), failures.stream())
+                        .min(Comparator.comparing(TestAbortedException.class::isInstance));
+                run.finish(worst.orElse(null), cluster());
             }
         }
     }

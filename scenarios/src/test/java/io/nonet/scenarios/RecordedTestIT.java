@@ -1,6 +1,7 @@
 package io.nonet.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.testkit.engine.EventConditions.event;
 import static org.junit.platform.testkit.engine.EventConditions.test;
@@ -14,15 +15,20 @@ import io.nonet.observe.RunFileReader;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Verdict;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
@@ -64,6 +70,20 @@ class RecordedTestIT {
             assertThat(folder("fails").resolve("nodes").resolve(node).resolve("consul.log"))
                     .isNotEmptyFile();
         }
+    }
+
+    @Test
+    void aFailedDynamicTestFailsTheRunOfItsFactory() {
+        assertThat(verdict(run("makesTests"))).isEqualTo(Verdict.FAILED);
+    }
+
+    @Test
+    void theInvocationsOfOneMethodHaveTitlesOfTheirOwn() {
+        assertThat(run("takes green").started().displayName())
+                .get()
+                .asString()
+                .startsWith("takes [1] ")
+                .contains("green");
     }
 
     @Test
@@ -137,6 +157,19 @@ class RecordedTestIT {
         void fails() {
             FOLDERS.put("fails", folder.path());
             assertThat("found").isEqualTo("expected");
+        }
+
+        @TestFactory
+        List<DynamicTest> makesTests() {
+            FOLDERS.put("makesTests", folder.path());
+            return List.of(dynamicTest("is aborted", Assumptions::abort), dynamicTest("fails", () -> assertThat("found")
+                    .isEqualTo("expected")));
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = "green")
+        void takes(String colour) {
+            FOLDERS.put("takes " + colour, folder.path());
         }
 
         @Test
