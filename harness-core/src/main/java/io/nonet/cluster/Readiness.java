@@ -185,8 +185,15 @@ public final class Readiness {
     /** @param help called after each check that failed */
     private void await(Duration limit, List<List<Condition>> wanted, Runnable help) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
+        Thread waiting = Thread.currentThread();
+        // A thread that was interrupted before is cleaning up, and needs the cluster for that.
+        boolean interruptible = !waiting.isInterrupted();
         try {
             Awaitility.await("cluster " + cluster.name() + " is ready")
+                    // Awaitility itself would go on waiting, also after a test's @Timeout.
+                    .failFast(
+                            "interrupted while waiting for cluster " + cluster.name(),
+                            () -> interruptible && waiting.isInterrupted())
                     .pollDelay(Duration.ZERO)
                     // Awaitility's default, which a test may have changed.
                     .pollInterval(Duration.ofMillis(100))
