@@ -6,6 +6,7 @@ import io.nonet.client.consul.AgentServices;
 import io.nonet.client.consul.CatalogNode;
 import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobStub;
@@ -41,7 +42,7 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
  * </ul>
  *
- * <p>Logs, Raft's history and images pulled by the clients' Docker engines stay, and so do active faults.
+ * <p>Logs, Raft's history, Consul's configuration entries and prepared queries, and images in the clients' Docker engines stay, and so do active faults.
  */
 final class ClusterReset {
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
@@ -130,7 +131,7 @@ final class ClusterReset {
         try {
             found.addAll(cleanNomad());
             found.addAll(cleanConsul());
-            found.addAll(findChecks());
+            Parallel.map(cluster.topology().nodes(), this::removeChecks).forEach(found::addAll);
             found.addAll(startingEngines());
         } catch (ClientException e) {
             found.add(String.valueOf(e.getMessage()));
@@ -232,17 +233,17 @@ final class ClusterReset {
         }
     }
 
-    /** The checks of nodes, and maintenance modes. Other checks of services disappear with their services. */
-    private List<String> findChecks() {
-        return Parallel.map(
-                        cluster.topology().nodes(), node -> cluster.consul(node).services().checks().values().stream()
-                                .filter(check -> check.serviceId().isEmpty()
-                                        || check.checkId().startsWith("_service_maintenance"))
-                                .map(check -> "Consul's check " + check.checkId() + " on " + node.name())
-                                .toList())
-                .stream()
-                .flatMap(List::stream)
-                .toList();
+    /** Removes a node's own checks, and ends maintenance modes. Other checks of services disappear with their services. */
+    private List<String> removeChecks(NodeSpec node) {
+        AgentServices agent = cluster.consul(node).services();
+        List<String> found = new ArrayList<>();
+        for (HealthCheck check : agent.checks().values()) {
+            if (check.serviceId().isEmpty() || check.checkId().startsWith("_service_maintenance")) {
+                found.add("Consul's check " + check.checkId() + " on " + node.name());
+                agent.deregisterCheck(check.checkId());
+            }
+        }
+        return found;
     }
 
     /** Records that all nodes and agents are up: the run of a test that did not launch the cluster has no other record of this. */

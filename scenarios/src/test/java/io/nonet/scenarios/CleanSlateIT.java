@@ -92,6 +92,8 @@ class CleanSlateIT {
                         configuration.with(configuration.preemptionConfig().withServices(true)));
 
         NodeSpec client = cluster.topology().nomadClients().get(0);
+        cluster.machine("consul-0")
+                .run(Duration.ofSeconds(10), "no maintenance mode", List.of("consul", "maint", "-enable"));
         cluster.machine(client).services().stop(Service.DOCKERD);
         cluster.machine(client).services().killAndKeepDown(Service.CONSUL);
         NodeStub other = nomad.nodes().list().stream()
@@ -124,6 +126,7 @@ class CleanSlateIT {
         assertThat(nomad.operator().schedulerConfiguration()).isEqualTo(SchedulerConfiguration.DEFAULT);
         assertThat(consul.kv().keys("")).isEmpty();
         assertThat(consul.sessions().list()).isEmpty();
+        assertThat(consul.services().checks()).doesNotContainKey("_node_maintenance");
         assertThat(consul.catalog().services()).containsOnlyKeys("consul", "nomad", "nomad-client");
         assertThat(nomad.nodes().list()).allMatch(NodeStub::isEligible);
         assertThat(cluster.topology().nomadClients())

@@ -29,6 +29,15 @@ public final class AgentServices {
         api.put("/v1/agent/service/deregister/{service}", serviceId).send();
     }
 
+    /**
+     * Deregisters a check. For the check of a maintenance mode, this ends that mode.
+     *
+     * @throws io.nonet.client.ApiException if it is not registered with this agent
+     */
+    public void deregisterCheck(String checkId) {
+        api.put("/v1/agent/check/deregister/{check}", checkId).send();
+    }
+
     /** The checks of this agent with their last results, by check id. */
     public Map<String, HealthCheck> checks() {
         return api.get("/v1/agent/checks").send().mapOf(HealthCheck.class);
