@@ -1,5 +1,6 @@
 package io.nonet.reports.model;
 
+import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
@@ -244,7 +245,13 @@ public record Narrative(String title, String outcome, List<String> story, String
                 || run.failures().stream()
                         .map(failure -> failure.why().strip())
                         .anyMatch(why -> !why.isEmpty() && (why.contains(reason) || reason.endsWith(why)));
-        return known ? "" : reason;
+        String unconfirmed = run.faults().stream()
+                .filter(fault -> run.passed() && fault.at(FaultStage.PROVED).isEmpty())
+                .limit(MAX_FAULTS)
+                .map(FaultReport::id)
+                .collect(Collectors.joining(", "));
+        String caveat = unconfirmed.isEmpty() ? "" : "Nothing confirmed the effect of " + unconfirmed + ".";
+        return known ? caveat : (reason + "\n" + caveat).strip();
     }
 
     /**

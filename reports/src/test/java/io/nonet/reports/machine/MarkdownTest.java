@@ -3,7 +3,9 @@ package io.nonet.reports.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
+import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunFinished;
@@ -46,6 +48,15 @@ class MarkdownTest {
                         .at(1, Check.of("ready", true, "yes", "yes"))
                         .at(2, new RunFinished(Verdict.PASSED, reason))))
                 .contains(reason);
+    }
+
+    @Test
+    void namesAFaultOfAPassedRunThatWasNeverConfirmed() {
+        Fault injected =
+                new Fault("f1 kill", "kill", List.of("consul-0/consul"), FaultStage.INJECTED, Optional.empty());
+        TestingRun run = new TestingRun().at(1, injected).at(2, new RunFinished(Verdict.PASSED, "every check held"));
+
+        assertThat(markdown(run)).contains("Nothing confirmed the effect of f1 kill.");
     }
 
     @Test
