@@ -71,7 +71,7 @@ public record Partition(String description, Set<Way> ways) {
                 String.join(", ", names), names.stream().map(Way::parse).collect(Collectors.toSet()));
     }
 
-    /** Isolates one node from all others. */
+    /** Isolates the agents of one node from all others. Requests to its tasks still get through. */
     public static Partition isolate(Topology topology, String node) {
         List<String> all = topology.nodes().stream().map(NodeSpec::name).toList();
         return split(List.of(List.of(topology.node(node).name()), others(all, node)));
