@@ -86,6 +86,7 @@ class RunningJobAssertTest {
                 .map(type -> "{\"Type\": \"" + type + "\"}")
                 .collect(Collectors.joining(",", "\"stop\", \"TaskStates\": {\"main\": {\"Events\": [", "]}}"));
         runs(allocation(FIRST, 0, "complete").replace("\"run\"", state));
+        passes();
 
         assertThat(job("batch")).hasCompletedAllocations(completed);
     }
