@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,27 @@ class BootTest {
         assertThatExceptionOfType(NotReadyException.class)
                 .isThrownBy(() -> boot.awaitReady(Duration.ofSeconds(1), false))
                 .withMessageContaining("is not ready after 1.0 s");
+    }
+
+    @Test
+    void anInterruptEndsTheWaitForReadiness(@TempDir Path folder) {
+        Thread waiting = Thread.currentThread();
+        AtomicBoolean armed = new AtomicBoolean();
+        Cluster cluster = StandingCluster.of(
+                folder,
+                node -> new Unreachable(node, () -> {
+                    if (armed.getAndSet(false)) {
+                        waiting.interrupt();
+                    }
+                }));
+        Readiness readiness = cluster.readiness();
+        armed.set(true);
+        try {
+            assertThatThrownBy(() -> readiness.await(Duration.ofSeconds(20)))
+                    .hasMessageStartingWith("interrupted while waiting for cluster");
+        } finally {
+            Thread.interrupted();
+        }
     }
 
     @Test
@@ -123,7 +146,11 @@ class BootTest {
     }
 
     /** A machine whose ports are not open on this host, which is four times as slow as usual. */
-    private record Unreachable(NodeSpec node) implements PartialMachine {
+    private record Unreachable(NodeSpec node, Runnable whenAsked) implements PartialMachine {
+        Unreachable(NodeSpec node) {
+            this(node, () -> {});
+        }
+
         @Override
         public ExecResult exec(Duration limit, List<String> command) {
             return new ExecResult(0, "", "");
@@ -136,6 +163,7 @@ class BootTest {
 
         @Override
         public URI consul() {
+            whenAsked.run();
             return URI.create("https://127.0.0.1:1");
         }
 

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.scenarios.workload.RunningJob;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,6 +91,17 @@ class RunningJobAssertTest {
         passes();
 
         assertThat(job("batch")).hasCompletedAllocations(completed);
+    }
+
+    @Test
+    void anAllocationOnAMachineThatIsOffIsNotHealthyWhateverTheServersSay() throws IOException {
+        runs(allocation(FIRST, 0, "running"), allocation(SECOND, 1, "running"));
+        passes(FIRST, SECOND);
+        Files.writeString(agents.cluster().directory().faults(), """
+                [{"id": "f1", "fault": {"type": "machine", "node": "nomad-client-1"}, "since": "2030-01-02T03:04:05Z", "proof": "off"}]""");
+
+        assertThatThrownBy(() -> assertThat(web).hasHealthyAllocations(2))
+                .hasMessageContaining("on nomad-client-1: its machine is off");
     }
 
     @Test
