@@ -61,8 +61,8 @@ final class JobTrial implements ClusterStory {
     /** The allocations that ran before the disturbance. */
     private final List<Allocation> before;
 
-    /** Services whose health says nothing: requests judge them, or they were down before the disturbance. */
-    private final Set<String> unwatched;
+    /** The services that are judged by their health: they get no requests, and were up before the disturbance. */
+    private final Set<String> watched;
 
     private final Outages outages = new Outages();
 
@@ -90,8 +90,9 @@ final class JobTrial implements ClusterStory {
         this.traffic = traffic;
         this.begin = now();
         this.before = job.running();
-        this.unwatched = new HashSet<>(job.servicesDown());
-        traffic.keySet().forEach(page -> unwatched.add(page.service()));
+        this.watched = new HashSet<>(planned.servicesOutside(List.of()));
+        traffic.keySet().forEach(page -> watched.remove(page.service()));
+        watched.removeAll(job.servicesDown());
     }
 
     @Override
@@ -255,9 +256,12 @@ final class JobTrial implements ClusterStory {
     }
 
     private void checkServices() {
+        if (watched.isEmpty()) {
+            return;
+        }
         try {
             Set<String> down = new HashSet<>(job.servicesDown());
-            down.removeAll(unwatched);
+            down.retainAll(watched);
             outages.saw(down, now());
         } catch (ClientException e) {
             // Not answered: unknown, so no change.
