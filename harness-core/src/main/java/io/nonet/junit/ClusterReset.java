@@ -42,7 +42,8 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
  * </ul>
  *
- * <p>Logs, Raft's history, Consul's configuration entries and prepared queries, and images in the clients' Docker engines stay, and so do active faults.
+ * <p>Logs, Raft's history, Consul's configuration entries and prepared queries, and images in the clients' Docker engines stay, and
+ * so do active faults.
  */
 final class ClusterReset {
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */

@@ -150,10 +150,10 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
         if (context.getTestMethod().isEmpty()) {
-            throw new ParameterResolutionException(
-                    "A " + type.getSimpleName()
-                            + " can only be injected for one test, because the cluster is reset before each test."
-                            + " Use a parameter of the test or of @BeforeEach, not of @BeforeAll, @AfterAll or a constructor that runs once for the class.");
+            throw new ParameterResolutionException("A " + type.getSimpleName()
+                    + " can only be injected for one test, because the cluster is reset before each test."
+                    + " Use a parameter of the test or of @BeforeEach, not of @BeforeAll, @AfterAll or a"
+                    + " constructor that runs once for the class.");
         }
         return requireNonNull(PARAMETERS.get(type)).apply(session(context));
     }
