@@ -87,6 +87,17 @@
             <!-- Only the JUnit extension needs it, and projects that use the extension have it. Commands do not need it. -->
             <optional>true</optional>
         </dependency>
+        <!-- Only JUnit's launcher loads the class that needs these two. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-engine</artifactId>
+            <optional>true</optional>
+        </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>

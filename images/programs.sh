@@ -115,7 +115,8 @@ compile() { # NAME VERSION MODULE PACKAGE CGO FLAGS…
     # database has no entry for fabio's module. Our own go.sum pins it instead.
     (cd "go/$module" && GOFLAGS=-mod=readonly GONOSUMDB=github.com/fabiolb/fabio GOOS=linux GOARCH=$architecture CGO_ENABLED=$cgo \
         quietly go build -buildvcs=false -trimpath -gcflags=all=-dwarf=false "$@" -o "$work/$name" "$package") \
-        || missing "$name $version cannot be built" "see the compiler's words above"
+        || missing "$name $version cannot be built" \
+            "see Go's messages above. If it cannot download a module, set GOPROXY to a proxy that has it; or set NONET_HASHICORP_URL, NONET_TOXIPROXY_URL and NONET_FABIO_URL to mirrors of the releases"
     compiled=$(go version -m "$work/$name" | awk '$1 == "mod" { print $3 }')
     [ "$compiled" = "v$version" ] \
         || missing "versions.env says $name $version, go/$module/go.mod builds $compiled" "make both say the same"

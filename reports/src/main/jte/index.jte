@@ -39,7 +39,7 @@
 <thead><tr><th scope="col">Verdict</th><th scope="col">Run</th><th scope="col" class="n">Took</th><th scope="col" class="n">Checks held</th><th scope="col" class="n">Faults</th><th scope="col">Closest to its limit</th><th scope="col" class="n">Started</th></tr></thead>
 <tbody>
 @for(var row : view.rows())
-<tr><td><span class="badge v-${row.verdict()}"><span aria-hidden="true">${Page.icon(row.verdict())}</span> ${row.verdict()}</span></td><th scope="row"><a href="${row.link()}">${row.run().title()}</a>@if(!row.why().isEmpty())<div class="why">${row.why()}</div>@endif</th><td class="n">${Words.length(row.run().endNanos())}</td><td class="n">${row.run().passedChecks().size()} of ${row.run().checks().size()}</td><td class="n">${row.run().faults().size()}</td><td>@if(row.closestToLimit().isPresent())<bdi>${Words.name(row.closestToLimit().get().measured().name())}</bdi>: ${row.closestToLimit().get().usedPercent()}@endif</td><td class="n">${row.run().started().startedAt().toString().substring(11, 19)}</td></tr>
+<tr><td><span class="badge v-${row.verdict()}"><span aria-hidden="true">${Page.icon(row.verdict())}</span> ${row.verdict()}</span></td><th scope="row"><a href="${row.link()}">${row.run().title()}</a>@if(!row.why().isEmpty())<div class="why">${row.why()}</div>@endif</th><td class="n">${Words.length(row.run().endNanos())}</td><td class="n">${row.run().passedChecks().size()} of ${row.run().checks().size()}</td><td class="n">${row.run().allFaults()}</td><td>@if(row.closestToLimit().isPresent())<bdi>${Words.name(row.closestToLimit().get().measured().name())}</bdi>: ${row.closestToLimit().get().usedPercent()}@endif</td><td class="n">${row.run().started().startedAt().toString().substring(11, 19)}</td></tr>
 @endfor
 </tbody></table></div>
 </section>

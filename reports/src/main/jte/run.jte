@@ -133,7 +133,7 @@
 <thead><tr><th scope="col">Figure</th><th scope="col" class="n">Measured</th><th scope="col" class="n">Limit</th><th scope="col" class="n">Used</th><th scope="col"><span class="hidden">Chart</span></th><th scope="col">How the limit is calculated</th></tr></thead>
 <tbody>
 @for(var figure : Page.rows(run.overLimitFirst()))
-<tr class="${figure.withinBound() ? "kept" : "broken"}"><th scope="row">${Words.name(figure.measured().name())}</th><td class="n">${Words.amount(figure.measured().value(), figure.measured().unit())}</td><td class="n">${Words.limit(figure.bound())}</td><td class="n">${figure.usedPercent()}@if(!figure.withinBound()) <strong>over</strong>@endif</td><td><svg class="meter" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="whole" width="100" height="8"/><rect class="value" width="${figure.valueMark()}" height="8"/><rect class="bound" x="${figure.boundMark()}" width="${BoundedMeasurement.MARK_WIDTH}" height="8"/></svg></td><td class="formula">${figure.bound().formula()}</td></tr>
+<tr class="${figure.withinBound() ? "kept" : "broken"}"><th scope="row">${Words.name(figure.measured().name())}</th><td class="n">${Words.amount(figure.measured())}</td><td class="n">${Words.limit(figure.bound())}</td><td class="n">${figure.usedPercent()}@if(!figure.withinBound()) <strong>over</strong>@endif</td><td><svg class="meter" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="whole" width="100" height="8"/><rect class="value" width="${figure.valueMark()}" height="8"/><rect class="bound" x="${figure.boundMark()}" width="${BoundedMeasurement.MARK_WIDTH}" height="8"/></svg></td><td class="formula">${figure.bound().formula()}</td></tr>
 @endfor
 </tbody></table></div>
 <p class="note">${Page.missingRows(run.overLimitFirst())}</p>
@@ -142,7 +142,7 @@
 <h3>Figures without a limit</h3>
 <dl class="facts">
 @for(var figure : Page.rows(run.otherMeasurements()))
-<div><dt>${Words.name(figure.name())}</dt><dd><bdi>${Words.amount(figure.value(), figure.unit())}</bdi></dd></div>
+<div><dt>${Words.name(figure.name())}</dt><dd><bdi>${Words.amount(figure)}</bdi></dd></div>
 @endfor
 </dl>
 <p class="note">${Page.missingRows(run.otherMeasurements())}</p>
@@ -200,8 +200,9 @@
 <caption>Requests by operation; latencies of those that were answered, in milliseconds</caption>
 <thead><tr><th scope="col">Operation</th><th scope="col" class="n">Answered</th><th scope="col" class="n">Failed</th><th scope="col" class="n">Unknown</th><th scope="col" class="n">p50</th><th scope="col" class="n">p90</th><th scope="col" class="n">p99</th><th scope="col" class="n">max</th></tr></thead>
 <tbody>
-@for(var operation : run.requests().operations())
-<tr><th scope="row">${operation.name()}</th><td class="n">${operation.ok()}</td><td class="n">${operation.fail()}</td><td class="n">${operation.info()}</td>@if(operation.ok() > 0)<td class="n">${Words.rough(operation.latencies().p50())}</td><td class="n">${Words.rough(operation.latencies().p90())}</td><td class="n">${Words.rough(operation.latencies().p99())}</td><td class="n">${Words.rough(operation.latencies().max())}</td>@else<td class="n">–</td><td class="n">–</td><td class="n">–</td><td class="n">–</td>@endif</tr>
+@for(var named : run.requests().operations().entrySet())
+!{var operation = named.getValue();}
+<tr><th scope="row">${named.getKey()}</th><td class="n">${operation.ok()}</td><td class="n">${operation.fail()}</td><td class="n">${operation.info()}</td>@if(operation.ok() > 0)<td class="n">${Words.rough(operation.latencies().p50())}</td><td class="n">${Words.rough(operation.latencies().p90())}</td><td class="n">${Words.rough(operation.latencies().p99())}</td><td class="n">${Words.rough(operation.latencies().max())}</td>@else<td class="n">–</td><td class="n">–</td><td class="n">–</td><td class="n">–</td>@endif</tr>
 @endfor
 </tbody></table></div>
 @if(!run.requests().errors().isEmpty())

@@ -11,7 +11,12 @@ job "spread-disconnect" {
       lost_after = "10m"
     }
 
-    # From Nomad 1.11.2 on, Nomad waits this long before it replaces these tasks.
+    # Nomad does not replace unknown tasks during a deployment. This turns deployments off.
+    update {
+      max_parallel = 0
+    }
+
+    # Some versions of Nomad wait this long before they replace unknown tasks.
     reschedule {
       delay          = "5s"
       delay_function = "constant"

@@ -9,6 +9,18 @@ job "spread-reconnecting" {
     # For this long, the tasks of a disconnected client count as unknown instead of lost.
     max_client_disconnect = "10m"
 
+    # Newer versions of Nomad do not replace unknown tasks during a deployment. This turns deployments off.
+    update {
+      max_parallel = 0
+    }
+
+    # Some versions of Nomad wait this long before they replace unknown tasks.
+    reschedule {
+      delay          = "5s"
+      delay_function = "constant"
+      unlimited      = true
+    }
+
     spread {
       attribute = "${node.unique.name}"
     }

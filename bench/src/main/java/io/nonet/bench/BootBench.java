@@ -89,7 +89,9 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-        process.waitFor();
+        if (process.waitFor() != 0) {
+            throw new IllegalStateException(command + " failed");
+        }
         return Math.round(printed.lines().mapToDouble(BootBench::mebibytes).sum());
     }
 

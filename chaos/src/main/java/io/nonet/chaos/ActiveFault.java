@@ -19,8 +19,4 @@ public record ActiveFault(String id, Fault fault, Instant since, Optional<String
         requireNonNull(since, "since");
         requireNonNull(proof, "proof");
     }
-
-    ActiveFault withProof(String proof) {
-        return new ActiveFault(id, fault, since, Optional.of(proof));
-    }
 }

@@ -73,7 +73,45 @@ public class Chaos {
      *     message says so
      */
     public Injection inject(Fault fault) {
-        return Injection.inject(this, adaptToKernel(fault));
+        Fault supported = adaptToKernel(fault);
+        Mechanism mechanism = mechanism(supported);
+        mechanism.checkApplies();
+        boolean isNetworkFault = supported instanceof NetworkFault;
+        if (isNetworkFault) {
+            // Not under the lock: probing links takes a while, and a link can have several faults.
+            mechanism.checkBefore();
+        }
+        Injection injection = journal.locked(() -> {
+            if (!isNetworkFault) {
+                // Under the lock: a process or machine can have only one fault.
+                mechanism.checkBefore();
+            }
+            return recordAndInject(supported, mechanism);
+        });
+        injection.record(FaultStage.INJECTED, supported.deed());
+        return injection;
+    }
+
+    /** Records the fault before it injects it, so that other processes can heal it if this one is killed. */
+    private Injection recordAndInject(Fault fault, Mechanism mechanism) {
+        long orderedAt = cluster.timeline().nanos();
+        ActiveFault added = journal.add(fault, cluster.timeline().instant());
+        mechanism.id = added.id();
+        try {
+            mechanism.inject();
+            return new Injection(this, added, mechanism, orderedAt);
+        } catch (RuntimeException e) {
+            String message = "Cannot inject " + fault.description() + ": " + e.getMessage();
+            try {
+                mechanism.heal();
+                journal.remove(added.id());
+            } catch (RuntimeException second) {
+                e.addSuppressed(second);
+                // The fault stays in the journal, so that it can be healed later.
+                message += " Parts of it may still be in place; heal " + added.id() + ".";
+            }
+            throw new FaultException(message, e);
+        }
     }
 
     private Fault adaptToKernel(Fault fault) {
@@ -175,12 +213,8 @@ public class Chaos {
         private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
         Healed run() {
-            List<ActiveFault> healed = journal.locked(this::heal);
-            for (ActiveFault fault : healed) {
-                Injection injection = injection(fault);
-                injection.record(FaultStage.HEALED, "healed together with all others");
-                attempt(injection::awaitHealed);
-            }
+            List<Injection> healed = journal.locked(this::heal);
+            healed.forEach(injection -> attempt(injection::awaitHealed));
             leftoverChecks.forEach(mechanism -> attempt(mechanism::awaitHealed));
             if (!failures.isEmpty()) {
                 throw new FaultException("Not everything could be healed: " + String.join("; ", failures));
@@ -189,16 +223,18 @@ public class Chaos {
         }
 
         /** Returns the faults in the journal that were healed. */
-        private List<ActiveFault> heal() {
+        private List<Injection> heal() {
             List<ActiveFault> known = journal.read();
             // Machines first: services cannot be repaired while their machine is off.
             List<Machine> off = cluster.machinesOff();
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));
-            List<ActiveFault> left = new ArrayList<>(known);
+            List<Injection> healed = new ArrayList<>();
             for (ActiveFault fault : known) {
                 if (attempt(mechanism(fault)::heal)) {
-                    left.remove(fault);
-                    journal.write(left);
+                    journal.remove(fault.id());
+                    Injection injection = injection(fault);
+                    injection.record(FaultStage.HEALED, "healed together with all others");
+                    healed.add(injection);
                 }
             }
             List<Machine> on = new ArrayList<>(cluster.machines());
@@ -212,7 +248,7 @@ public class Chaos {
                     throw new FaultException("links still have faults on " + String.join(", ", adrift));
                 }
             });
-            return known.stream().filter(fault -> !left.contains(fault)).toList();
+            return healed;
         }
 
         /** Starts a machine that is off, with all its services. */

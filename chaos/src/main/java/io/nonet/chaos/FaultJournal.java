@@ -19,8 +19,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,11 +74,35 @@ record FaultJournal(ClusterDirectory directory) {
                 directory.faults(), MAPPER.valueToTree(faults).toPrettyString().getBytes(UTF_8));
     }
 
+    /** The entry of a fault; empty if it was healed. */
+    Optional<ActiveFault> find(ActiveFault fault) {
+        return read().stream().filter(known -> isSame(known, fault)).findFirst();
+    }
+
+    /** The id is not enough: if the cluster was removed and launched again, ids begin at {@code f1} again. */
+    private static boolean isSame(ActiveFault one, ActiveFault other) {
+        return one.id().equals(other.id()) && one.since().equals(other.since());
+    }
+
+    /** Adds a fault with a new id. Call it only within {@link #locked}. */
+    ActiveFault add(Fault fault, Instant since) {
+        ActiveFault added = new ActiveFault("f" + nextNumber(), fault, since, Optional.empty());
+        write(Stream.concat(read().stream(), Stream.of(added)).toList());
+        return added;
+    }
+
+    /** Call it only within {@link #locked}. */
+    void remove(String id) {
+        write(read().stream().filter(fault -> !fault.id().equals(id)).toList());
+    }
+
     /** Adds to a fault how its effect was verified. */
     void saveProof(ActiveFault fault, String proof) {
         locked(() -> {
             write(read().stream()
-                    .map(known -> known.id().equals(fault.id()) ? known.withProof(proof) : known)
+                    .map(known -> isSame(known, fault)
+                            ? new ActiveFault(known.id(), known.fault(), known.since(), Optional.of(proof))
+                            : known)
                     .toList());
             return proof;
         });

@@ -1,17 +1,19 @@
 package io.nonet.chaos;
 
+import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
+
 import io.nonet.chaos.link.LinkException;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An injected fault. {@link #close} heals it, so a try-with-resources block heals it even if a test fails or is interrupted.
@@ -19,10 +21,13 @@ import org.awaitility.core.ConditionTimeoutException;
  * <p>Thread-safe.
  */
 public final class Injection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Injection.class);
+
     private final Chaos chaos;
     private final ActiveFault active;
     private final Mechanism mechanism;
     private final long orderedAt;
+    private boolean healed;
 
     Injection(Chaos chaos, ActiveFault active, Mechanism mechanism, long orderedAt) {
         this.chaos = chaos;
@@ -45,50 +50,9 @@ public final class Injection implements AutoCloseable {
         return orderedAt;
     }
 
-    /** Checks, records and injects a fault, as {@link Chaos#inject} describes. */
-    static Injection inject(Chaos chaos, Fault fault) {
-        Mechanism mechanism = chaos.mechanism(fault);
-        mechanism.checkApplies();
-        boolean isNetworkFault = fault instanceof NetworkFault;
-        if (isNetworkFault) {
-            // Not under the lock: probing links takes a while, and a link can have several faults.
-            mechanism.checkBefore();
-        }
-        Injection injection = chaos.journal.locked(() -> {
-            if (!isNetworkFault) {
-                // Under the lock: a process or machine can have only one fault.
-                mechanism.checkBefore();
-            }
-            long orderedAt = chaos.cluster.timeline().nanos();
-            return new Injection(chaos, recordAndInject(chaos, fault, mechanism), mechanism, orderedAt);
-        });
-        injection.record(FaultStage.INJECTED, fault.deed());
-        return injection;
-    }
-
-    /** Records the fault before it injects it, so that other processes can heal it if this one is killed. */
-    private static ActiveFault recordAndInject(Chaos chaos, Fault fault, Mechanism mechanism) {
-        FaultJournal journal = chaos.journal;
-        List<ActiveFault> before = journal.read();
-        ActiveFault added = new ActiveFault(
-                "f" + journal.nextNumber(), fault, chaos.cluster.timeline().instant(), Optional.empty());
-        mechanism.id = added.id();
-        journal.write(Stream.concat(before.stream(), Stream.of(added)).toList());
-        try {
-            mechanism.inject();
-            return added;
-        } catch (RuntimeException e) {
-            String message = "Cannot inject " + fault.description() + ": " + e.getMessage();
-            try {
-                mechanism.heal();
-                journal.write(before);
-            } catch (RuntimeException second) {
-                e.addSuppressed(second);
-                // The fault stays in the journal, so that it can be healed later.
-                message += " Parts of it may still be in place; heal " + added.id() + ".";
-            }
-            throw new FaultException(message, e);
-        }
+    /** Whether the cluster still lists this fault: nobody has healed it, in any process. */
+    public boolean isActive() {
+        return chaos.journal.find(active).isPresent();
     }
 
     /**
@@ -108,28 +72,49 @@ public final class Injection implements AutoCloseable {
     }
 
     /**
-     * Heals this fault and leaves all others in place. Safe to repeat.
+     * Heals this fault and leaves all others in place. Safe to repeat. If another process has healed it, or it has ended by itself after
+     * {@link #awaitEffect}, this is logged and recorded: a test may have checked less than it seems.
      *
      * @throws FaultException if it cannot be healed; it then stays in the list of active faults
      */
-    public void heal() {
-        FaultJournal journal = chaos.journal;
-        boolean healed = journal.locked(() -> {
-            List<ActiveFault> others = new ArrayList<>(journal.read());
-            if (!others.removeIf(fault -> fault.id().equals(id()))) {
-                return false;
+    public synchronized void heal() {
+        if (healed) {
+            return;
+        }
+        Optional<String> detail = chaos.journal.locked(() -> {
+            Optional<ActiveFault> known = chaos.journal.find(active);
+            if (known.isEmpty()) {
+                return isRecordedAsHealed() ? Optional.empty() : Optional.of(ENDED_EARLY);
             }
+            boolean lost = known.get().proof().isPresent() && isLost();
             try {
                 mechanism.heal();
             } catch (LinkException | MachineException | ConditionTimeoutException e) {
-                throw new FaultException("Cannot heal " + id() + " " + fault().kind() + ": " + e.getMessage(), e);
+                throw new FaultException("Cannot heal " + label() + ": " + e.getMessage(), e);
             }
-            journal.write(others);
-            return true;
+            chaos.journal.remove(id());
+            return Optional.of(lost ? ENDED_EARLY : "healed");
         });
-        if (healed) {
-            record(FaultStage.HEALED, "healed");
+        healed = true;
+        detail.ifPresent(how -> record(FaultStage.HEALED, how));
+        if (detail.equals(Optional.of(ENDED_EARLY))) {
+            LOG.warn("Fault {} {} was no longer in place: {}", id(), fault().description(), ENDED_EARLY);
         }
+    }
+
+    private boolean isLost() {
+        try {
+            return mechanism.isLost();
+        } catch (MachineException | EnvironmentUnusableException e) {
+            // Unknown. If the node cannot be healed either, that is reported.
+            return false;
+        }
+    }
+
+    /** Whether this run has healed it in another way, such as {@link Chaos#healAll}. */
+    private boolean isRecordedAsHealed() {
+        return chaos.cluster.timeline().snapshot().fault(label()).stream()
+                .anyMatch(seen -> seen.observation().stage() == FaultStage.HEALED);
     }
 
     /**
@@ -152,7 +137,7 @@ public final class Injection implements AutoCloseable {
      */
     public Duration awaitHealthy(Duration limit) {
         Timeline timeline = chaos.cluster.timeline();
-        String name = "the cluster is ready again after " + id() + " " + fault().kind();
+        String name = "the cluster is ready again after " + label();
         String expected = "within " + limit.toSeconds() + " s";
         long start = timeline.nanos();
         try {
@@ -171,10 +156,14 @@ public final class Injection implements AutoCloseable {
         heal();
     }
 
+    /** Its id in the run, such as {@code f1 kill}. */
+    private String label() {
+        return id() + " " + fault().kind();
+    }
+
     void record(FaultStage stage, String detail) {
-        String kind = fault().kind();
         chaos.cluster
                 .timeline()
-                .record(new Observation.Fault(id() + " " + kind, kind, fault().targets(), stage, Optional.of(detail)));
+                .record(new Observation.Fault(label(), fault().kind(), fault().targets(), stage, Optional.of(detail)));
     }
 }

@@ -23,6 +23,13 @@ abstract class Mechanism {
 
     abstract void inject();
 
+    /**
+     * Whether the fault has ended although nobody healed it.
+     *
+     * @throws io.nonet.cluster.MachineException if a node cannot be asked
+     */
+    abstract boolean isLost();
+
     /** Removes the fault. Safe to repeat, and after an injection that failed halfway. */
     abstract void heal();
 

@@ -194,6 +194,11 @@ public record NetworkFault(LinkFault links) implements Fault {
         }
 
         @Override
+        boolean isLost() {
+            return chaos.linkControl.hasLostToxics(chaos.linkFaults(), otherFaults());
+        }
+
+        @Override
         void heal() {
             chaos.linkControl.change(chaos.linkFaults(), otherFaults());
         }

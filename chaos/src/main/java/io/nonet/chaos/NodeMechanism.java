@@ -1,5 +1,6 @@
 package io.nonet.chaos;
 
+import io.nonet.chaos.Fault.Footprint;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
@@ -63,13 +64,6 @@ abstract class NodeMechanism extends Mechanism {
         }
     }
 
-    /**
-     * Whether the fault has ended although nobody healed it.
-     *
-     * @throws MachineException if the node cannot be asked
-     */
-    abstract boolean isLost();
-
     /** The target's current state, for messages: completes a sentence that ends with {@code it is}. */
     abstract String state();
 
@@ -110,11 +104,13 @@ abstract class NodeMechanism extends Mechanism {
         }
     }
 
-    /** @throws FaultException if the service is down or frozen, or its machine is off */
+    /** @throws FaultException if the service is down, frozen or starved, or its machine is off */
     final void requireRunning(Service service) {
         if (!machine.isUp()) {
             throw new FaultException(machine.node().name() + " is down");
         }
+        // A starved agent is stopped most of the time, too.
+        requireNo(CpuStarvationFault.class, service);
         if (machine.services().isPaused(service)) {
             throw new FaultException(target + " is paused. Resume or heal it first.");
         }
@@ -130,10 +126,14 @@ abstract class NodeMechanism extends Mechanism {
      * @throws FaultException if the service has a disk fault
      */
     final void requireNoDiskFault(Service service) {
+        requireNo(DiskFault.class, service);
+    }
+
+    private void requireNo(Class<? extends AgentFault> type, Service service) {
+        String agent = Footprint.agent(machine.node().name(), service);
         chaos.active().stream()
-                .filter(other -> other.fault() instanceof DiskFault disk
-                        && disk.node().equals(machine.node().name())
-                        && disk.service() == service)
+                .filter(other -> type.isInstance(other.fault())
+                        && other.fault().targets().contains(agent))
                 .findFirst()
                 .ifPresent(other -> {
                     throw new FaultException(target + " has the fault " + other.id() + " "

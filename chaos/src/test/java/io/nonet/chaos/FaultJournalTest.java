@@ -49,8 +49,11 @@ class FaultJournalTest {
                 active("f6", new DiskFault("consul-0", Service.CONSUL, DiskFault.Failure.STALL)),
                 active("f7", new MachineFault("consul-0")),
                 active("f8", new ClockFault("consul-0", Duration.ofSeconds(-30))),
-                active("f4", new ProcessFault("consul-0", Service.CONSUL, ProcessFault.Action.PAUSE))
-                        .withProof("the process is frozen"));
+                new ActiveFault(
+                        "f4",
+                        new ProcessFault("consul-0", Service.CONSUL, ProcessFault.Action.PAUSE),
+                        Instant.EPOCH,
+                        Optional.of("the process is frozen")));
 
         journal().write(faults);
 

@@ -73,6 +73,11 @@ public final class TestingFaults {
         void inject() {}
 
         @Override
+        boolean isLost() {
+            return false;
+        }
+
+        @Override
         void heal() {
             record("heal " + kind);
         }

@@ -31,4 +31,13 @@ class TracedAgentTest {
                     .hasMessage("consul-1/consul has the fault f1 disk-full. Heal it first.");
         }
     }
+
+    @Test
+    void starvedAgentIsNotCalledPaused(@TempDir Path folder) {
+        Chaos chaos = Chaos.on(TestingCluster.in(folder).cluster());
+        chaos.journal.locked(() -> chaos.journal.add(new CpuStarvationFault("consul-1", Agent.CONSUL), Instant.EPOCH));
+
+        assertThatThrownBy(() -> chaos.inject(new ProcessFault("consul-1", Service.CONSUL, Action.KILL)))
+                .hasMessage("consul-1/consul has the fault f1 cpu-starvation. Heal it first.");
+    }
 }

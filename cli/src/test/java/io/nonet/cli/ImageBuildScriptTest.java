@@ -128,6 +128,15 @@ class ImageBuildScriptTest {
     }
 
     @Test
+    void namesTheMirrorsIfNeitherAReleaseNorItsSourceCanBeDownloaded() throws Exception {
+        site.remove("/v2.12.0/checksums.txt");
+        scripts.standIn("go", "[ \"$1\" != build ] || { echo 'reading v2.12.0.zip: 403 Forbidden' >&2; exit 1; }\n");
+        assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said())
+                .contains("403 Forbidden", "toxiproxy-server 2.12.0 cannot be built", "GOPROXY", "NONET_TOXIPROXY_URL");
+    }
+
+    @Test
     void asksAnUnreachableSiteOnlyOnce() throws Exception {
         site.close();
         scripts.standIn("curl", "echo curl >>\"$CALLS\"\necho 'curl: (7) Connection refused' >&2\nexit 7\n");

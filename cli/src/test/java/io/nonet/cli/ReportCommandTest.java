@@ -188,6 +188,14 @@ class ReportCommandTest {
     }
 
     @Test
+    void warnsOfOptionsThatASubcommandIgnores() {
+        assertThat(nonet("report", "--format", "json", "compare", "one", "two")).isEqualTo(ExitCode.OK);
+        assertThat(nonet("report", "--open", "all")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.said())
+                .contains("warning: --format is ignored with compare", "warning: --open is ignored with all");
+    }
+
+    @Test
     void refusesOptionsThatDoNotFit() {
         assertThat(nonet("report", "--format", "pdf")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.said()).contains("html, json, md, junit, open-test-reporting");

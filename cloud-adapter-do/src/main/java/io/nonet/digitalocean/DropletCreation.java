@@ -125,7 +125,7 @@ record DropletCreation(
         List<String> failed = listed.stream()
                 .filter(droplet -> !droplet.isReady())
                 .filter(droplet -> api.actions(droplet.id()).stream().anyMatch(Action::isErrored))
-                .map(droplet -> droplet.name() + " (" + droplet.id() + ")")
+                .map(Droplet::label)
                 .toList();
         if (!failed.isEmpty()) {
             throw new EnvironmentUnusableException(

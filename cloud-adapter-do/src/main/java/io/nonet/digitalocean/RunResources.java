@@ -130,9 +130,7 @@ public record RunResources(
     public String toString() {
         List<String> parts = new ArrayList<>();
         if (!droplets.isEmpty()) {
-            parts.add(droplets.stream()
-                    .map(droplet -> droplet.name() + " (" + droplet.id() + ")")
-                    .collect(Collectors.joining(", ", "droplets ", "")));
+            parts.add(droplets.stream().map(Droplet::label).collect(Collectors.joining(", ", "droplets ", "")));
         }
         firewalls.forEach(firewall -> parts.add("firewall " + firewall.name()));
         vpcs.forEach(vpc -> parts.add("VPC " + vpc.name()));

@@ -266,7 +266,7 @@ final class Teardown {
                     "Run " + run + " is removed, except for its tag " + run.tag() + ": "
                             + tagged.stream()
                                     .sorted(Comparator.comparing(Droplet::id))
-                                    .map(droplet -> droplet.name() + " (" + droplet.id() + ")")
+                                    .map(Droplet::label)
                                     .collect(Collectors.joining(", "))
                             + " have this tag, but no other tag of Nonet, so they were not created for the run.",
                     "Remove the tag from them, or delete them if they belong to the run; then remove the run again.");

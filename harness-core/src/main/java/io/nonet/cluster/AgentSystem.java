@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,9 @@ import java.util.regex.Pattern;
  * <p>Example: {@code cluster.consulSystem().majorityLeader()}.
  */
 public class AgentSystem {
+    /** The services in Consul under which the agents of both systems register themselves. */
+    public static final Set<String> OWN_SERVICES = Set.of("consul", "nomad", "nomad-client");
+
     /** The time limit for data that an agent has in memory. It answers in milliseconds; a frozen one accepts the call and never answers. */
     private static final Duration SHORT_LIMIT = Duration.ofSeconds(2);
     /** The time limit for other API calls. */

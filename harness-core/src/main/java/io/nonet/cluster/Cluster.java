@@ -152,12 +152,16 @@ public final class Cluster implements AutoCloseable {
      * Upgrades the agent of a node. Returns once the agent reports the new version and, if it is a server, has applied its Raft log
      * again. Does nothing if the agent runs that version already. Tasks keep running.
      *
+     * <p>A restart of Consul makes the node's services critical until their checks have run again. So this also waits until the checks that
+     * passed before pass again, except those of Nomad's agents.
+     *
      * <p>Wait for {@link #readiness()} before you upgrade the next node: a restarted server has no vote at first.
      *
      * @throws io.nonet.topology.TopologyException if it is not a version, or the node does not run the agent
      * @throws EnvironmentUnusableException if the version is refused, is not compatible with the others or not available here, or the
      *     provider does not support upgrades
-     * @throws NotReadyException if the agent does not start with that version; the message has its log
+     * @throws NotReadyException if the agent does not start with that version, in which case the message has its log, or if checks do not
+     *     pass again
      */
     public void upgrade(NodeSpec node, Agent agent, String version) {
         place.require(Capability.UPGRADES);

@@ -14,8 +14,12 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records one run, of a test or a command: its folder, and the timeline that is written to the run file there. */
-public record RunRecord(RunFolder folder, RunFile file, Timeline timeline) {
+/**
+ * Records one run, of a test or a command: its folder, and the timeline that is written to the run file there.
+ *
+ * @param command the command that repeats the run
+ */
+public record RunRecord(RunFolder folder, RunFile file, Timeline timeline, String command) {
     /**
      * Creates the run's folder and file, and records the start.
      *
@@ -24,7 +28,6 @@ public record RunRecord(RunFolder folder, RunFile file, Timeline timeline) {
      * @param displayName the name in words; empty if it has none
      * @param seed the seed for everything random in the run; empty if nothing is
      * @param images the ids of the machine images by name
-     * @param command the command that repeats the run
      * @throws io.nonet.observe.RunFileException if the folder or the file cannot be written
      */
     public static RunRecord start(
@@ -54,7 +57,7 @@ public record RunRecord(RunFolder folder, RunFile file, Timeline timeline) {
                 command,
                 displayName));
         Release.warnings(topology).forEach(warning -> timeline.record(Step.warning(warning)));
-        return new RunRecord(folder, file, timeline);
+        return new RunRecord(folder, file, timeline, command);
     }
 
     /** Records the verdict, and closes the run file. Does nothing the second time. */

@@ -286,7 +286,7 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
-    public List<Requirement> requirements(Topology topology) {
+    public List<Finding> requirements(Topology topology) {
         return preflight().requirementsWithProbe(topology);
     }
 

@@ -63,6 +63,9 @@ final class ClusterPool implements AutoCloseable {
     /** Each launch holds the read lock. */
     private final ReadWriteLock launches = new ReentrantReadWriteLock();
 
+    /** The runs that may not have finished yet. */
+    private final Set<TestRun> runs = ConcurrentHashMap.newKeySet();
+
     private volatile boolean stopping;
     private @Nullable ClusterLauncher launcher;
     private @Nullable EnvironmentUnusableException connectionFailure;
@@ -93,43 +96,55 @@ final class ClusterPool implements AutoCloseable {
     }
 
     /**
-     * Lends a cluster to a test, in the state after its launch. Launches it if there is none with this topology yet, or the test needs a
-     * fresh one.
+     * Lends a cluster in the state after its launch to a test, until its run is finished. Launches it if there is none with this topology
+     * yet, or the test needs a fresh one.
      *
      * @throws EnvironmentUnusableException if a cluster cannot be launched here, and later tests then fail at once; or if the running
      *     cluster does not exist, does not have what the test needs, or another process tests it
      * @throws NotReadyException if the cluster is not ready in time
      * @throws StateNotRestoredException if the running cluster cannot be reset
      */
-    BorrowedCluster borrow(ClusterRequest request, TestRun run) {
+    void lend(ClusterRequest request, TestRun run) {
+        runs.removeIf(TestRun::isFinished);
+        runs.add(run);
         if (attached.isPresent()) {
-            AttachedCluster running = attached.get();
-            return BorrowedCluster.exclusively(
-                    running.inUse, () -> running.prepare(request, run), () -> running.giveBack(run.keep()));
+            lendExclusively(attached.get(), request, run);
+            return;
         }
         shared.values().forEach(SharedCluster::removeIfUnused);
         if (request.fresh()) {
             String fresh = launch(request, run);
-            return new BorrowedCluster(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
+            run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
+        } else {
+            lendExclusively(shared(request.sharingKey()), request, run);
         }
-        SharedCluster cluster = shared(request.sharingKey());
-        return BorrowedCluster.exclusively(
-                cluster.inUse, () -> cluster.prepare(request, run), () -> cluster.giveBack(run.keep()));
+    }
+
+    /** Waits until no other test uses the cluster, prepares it and lends it. */
+    private static void lendExclusively(ReusedCluster cluster, ClusterRequest request, TestRun run) {
+        cluster.inUse.acquireUninterruptibly();
+        try {
+            run.use(cluster.prepare(request, run), () -> {
+                cluster.giveBack(run.keep());
+                cluster.inUse.release();
+            });
+        } catch (RuntimeException | Error e) {
+            cluster.inUse.release();
+            throw e;
+        }
     }
 
     private SharedCluster shared(Topology topology) {
         return shared.computeIfAbsent(topology, key -> new SharedCluster());
     }
 
-    /** The request for the run record. If all tests use a running cluster, it has the topology of that cluster. */
-    ClusterRequest withActualTopology(ClusterRequest request) {
+    /** The topology that a test gets: the one that it asks for, unless all tests use a running cluster. */
+    Topology actualTopology(ClusterRequest request) {
         try {
-            return attached.map(
-                            running -> request.withTopology(attach(running.name).topology()))
-                    .orElse(request);
+            return attached.map(running -> attach(running.name).topology()).orElse(request.topology());
         } catch (EnvironmentUnusableException e) {
             // The test fails with the same error when it borrows the cluster.
-            return request;
+            return request.topology();
         }
     }
 
@@ -250,7 +265,7 @@ final class ClusterPool implements AutoCloseable {
         removeAll();
     }
 
-    /** Interrupts all launches and removes all clusters, because the process is being stopped. */
+    /** Interrupts all launches, removes all clusters and ends all runs, because the process is being stopped. */
     private void stop() {
         stopping = true;
         launching.forEach(Thread::interrupt);
@@ -265,34 +280,23 @@ final class ClusterPool implements AutoCloseable {
         }
         removeAll();
         attached.ifPresent(AttachedCluster::stop);
+        runs.forEach(TestRun::recordInterrupt);
     }
 
-    /** A cluster that one test uses until it closes this. */
-    record BorrowedCluster(Cluster cluster, Runnable giveBack) implements AutoCloseable {
-        /** Waits until no other test uses the cluster, prepares it and lends it. */
-        static BorrowedCluster exclusively(Semaphore inUse, Supplier<Cluster> prepare, Runnable giveBack) {
-            inUse.acquireUninterruptibly();
-            try {
-                return new BorrowedCluster(prepare.get(), () -> {
-                    giveBack.run();
-                    inUse.release();
-                });
-            } catch (RuntimeException | Error e) {
-                inUse.release();
-                throw e;
-            }
-        }
-
-        @Override
-        public void close() {
-            giveBack.run();
-        }
-    }
-
-    /** A cluster that tests with the same topology use one after the other. It is reset before each test. */
-    private final class SharedCluster {
+    /** A cluster that tests use one after the other. */
+    private abstract static class ReusedCluster {
         // Not a lock, because a test may end on another thread than it began on.
-        private final Semaphore inUse = new Semaphore(1, true);
+        final Semaphore inUse = new Semaphore(1, true);
+
+        /** Resets the cluster for a test. */
+        abstract Cluster prepare(ClusterRequest request, TestRun run);
+
+        /** @param keep whether the test asks to keep the cluster as it is */
+        abstract void giveBack(boolean keep);
+    }
+
+    /** The cluster of all tests with the same topology. It is launched for the first one. */
+    private final class SharedCluster extends ReusedCluster {
         /** The number of test classes that use this cluster. */
         private final AtomicInteger users = new AtomicInteger();
         /** Null if the cluster is not running. */
@@ -300,7 +304,8 @@ final class ClusterPool implements AutoCloseable {
         /** Why the launch failed. All later tests fail with it at once. */
         private @Nullable RuntimeException launchFailure;
 
-        private Cluster prepare(ClusterRequest request, TestRun run) {
+        @Override
+        Cluster prepare(ClusterRequest request, TestRun run) {
             if (launchFailure != null) {
                 throw launchFailure;
             }
@@ -357,7 +362,8 @@ final class ClusterPool implements AutoCloseable {
             keepOrRemove(current, run.keep());
         }
 
-        private void giveBack(boolean keep) {
+        @Override
+        void giveBack(boolean keep) {
             if (keep && name != null) {
                 keepRunning(name);
             }
@@ -389,9 +395,8 @@ final class ClusterPool implements AutoCloseable {
      * <p>Tests use it one after the other. It is reset before each test, and at the end or when the process is stopped. It is never
      * removed. A lock keeps other processes from testing it at the same time.
      */
-    private final class AttachedCluster {
+    private final class AttachedCluster extends ReusedCluster {
         private final String name;
-        private final Semaphore inUse = new Semaphore(1, true);
         /** The thread of the test that uses the cluster. */
         private volatile @Nullable Thread userThread;
         /** Whether the last test asked to keep its state. */
@@ -403,7 +408,8 @@ final class ClusterPool implements AutoCloseable {
             this.name = name;
         }
 
-        private Cluster prepare(ClusterRequest request, TestRun run) {
+        @Override
+        Cluster prepare(ClusterRequest request, TestRun run) {
             requireNotStopping();
             userThread = Thread.currentThread();
             Cluster cluster = launcher().attach(name, run.timeline());
@@ -411,11 +417,34 @@ final class ClusterPool implements AutoCloseable {
             if (lock == null) {
                 lock = SoleUse.begin(cluster.directory());
             }
-            new ClusterReset(cluster).run();
+            Optional<String> faults = activeFaults(cluster);
+            faults.ifPresent(warning -> {
+                LOG.warn("{}", warning);
+                run.timeline().record(Observation.Step.warning(warning));
+            });
+            try {
+                new ClusterReset(cluster).run();
+            } catch (StateNotRestoredException | MachineException e) {
+                if (faults.isEmpty()) {
+                    throw e;
+                }
+                throw new EnvironmentUnusableException(
+                        e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
+            }
             return cluster;
         }
 
-        private void giveBack(boolean keep) {
+        /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
+        private Optional<String> activeFaults(Cluster cluster) {
+            List<String> faults = cluster.directory().activeFaults();
+            return faults.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)
+                            + "; nonet heal --name " + name + " heals them.");
+        }
+
+        @Override
+        void giveBack(boolean keep) {
             keepState = keep;
             userThread = null;
         }
@@ -449,8 +478,10 @@ final class ClusterPool implements AutoCloseable {
                 return;
             }
             try {
-                new ClusterReset(attach(name)).run();
-            } catch (EnvironmentUnusableException | StateNotRestoredException e) {
+                Cluster cluster = attach(name);
+                activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
+                new ClusterReset(cluster).run();
+            } catch (EnvironmentUnusableException | StateNotRestoredException | MachineException e) {
                 LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());
             }
         }

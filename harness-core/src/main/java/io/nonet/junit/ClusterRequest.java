@@ -9,6 +9,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
@@ -89,6 +90,27 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         }
     }
 
+    /** Checks that a scenario supports the versions of a cluster. */
+    static void requireVersions(Scenario scenario, Topology cluster) {
+        for (Agent agent : Agent.values()) {
+            VersionRange range = versions(scenario, agent);
+            cluster.nodes(agent).stream()
+                    .map(node -> cluster.versions(node).of(agent))
+                    .filter(version -> !range.contains(version))
+                    .findFirst()
+                    .ifPresent(version -> {
+                        throw new EnvironmentUnusableException(
+                                "Scenario " + scenario.name() + " needs " + agent.label() + " " + range.text()
+                                        + ", found " + version + ".",
+                                "Choose another version; nonet scenario list shows the versions that each scenario needs.");
+                    });
+        }
+    }
+
+    static VersionRange versions(Scenario scenario, Agent agent) {
+        return new VersionRange(agent == Agent.CONSUL ? scenario.consul() : scenario.nomad());
+    }
+
     /** The differences between a running cluster and the request. Its name, its network and additional drivers do not matter. */
     List<String> differences(Topology found) {
         List<String> differences = new ArrayList<>();
@@ -145,10 +167,6 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                 .map(NodeSpec::name)
                 .sorted()
                 .collect(Collectors.joining(", "));
-    }
-
-    ClusterRequest withTopology(Topology other) {
-        return new ClusterRequest(other, fresh, moreServers, keep);
     }
 
     /** Tests with equal keys share a cluster. This is the topology without its name. */

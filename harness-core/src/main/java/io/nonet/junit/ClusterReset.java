@@ -15,6 +15,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.client.nomad.VariableStub;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NotReadyException;
@@ -56,8 +57,6 @@ final class ClusterReset {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     /** The number of parallel deletions: a test may leave thousands of jobs, and servers write simultaneous calls to disk together. */
     private static final int PARALLEL = 16;
-
-    private static final Set<String> CLUSTER_SERVICES = Set.of("consul", "nomad", "nomad-client");
 
     private final Cluster cluster;
     private final long start;
@@ -211,7 +210,7 @@ final class ClusterReset {
                     consul.catalog().deregister(node);
                 });
         List<CatalogService> services = consul.catalog().services().keySet().stream()
-                .filter(name -> !CLUSTER_SERVICES.contains(name))
+                .filter(name -> !AgentSystem.OWN_SERVICES.contains(name))
                 .flatMap(name -> consul.catalog().service(name).stream())
                 .toList();
         services.forEach(service -> {

@@ -4,11 +4,20 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
-import io.nonet.junit.ClusterPool.BorrowedCluster;
+import io.nonet.cluster.RunRecord;
+import io.nonet.observe.Observation.Step;
 import io.nonet.topology.Topology;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.testcontainers.lifecycle.Startable;
 import org.testcontainers.lifecycle.TestDescription;
 import org.testcontainers.lifecycle.TestLifecycleAware;
@@ -25,29 +34,48 @@ import org.testcontainers.lifecycle.TestLifecycleAware;
  * }</pre>
  *
  * <p>{@link #start} launches the cluster; {@link #stop} removes it, and so does the end of the process. Its state is not reset between
- * tests. All its tests are recorded as one run, with logs and state of the nodes if one of them failed. Not thread-safe.
+ * tests. All its tests are recorded as one run, which fails if one of them does, and then has the logs and state of the nodes. Not
+ * thread-safe.
+ *
+ * <p>If you start it yourself, the run's verdict is that of the tests that have ended before {@link #stop}; stop it in {@code @AfterAll}.
+ * Without a stop, the run ends as interrupted.
+ *
+ * <p>It reads the system properties of {@link NonetExtension}, but always launches a cluster of its own.
  */
 public final class NonetCluster implements Startable, TestLifecycleAware {
-    private final Topology topology;
-    private @Nullable Running running;
-    private @Nullable Throwable failure;
+    private static final Logger LOG = LoggerFactory.getLogger(NonetCluster.class);
+    private static final Set<NonetCluster> STARTED = ConcurrentHashMap.newKeySet();
 
-    private NonetCluster(Topology topology) {
+    private final Topology topology;
+    /** The class that created it. */
+    private final Class<?> owner;
+
+    private @Nullable Running running;
+    /** JUnit's ids of the classes and tests that use it, with which the ids of their tests begin; empty if they are unknown. */
+    private final Set<String> users = ConcurrentHashMap.newKeySet();
+    /** All tests that have failed since the start, including others that ran in parallel. */
+    private final Queue<FailedTest> failures = new ConcurrentLinkedQueue<>();
+
+    private NonetCluster(Topology topology, Class<?> owner) {
         this.topology = topology;
+        this.owner = owner;
     }
 
-    private record Running(TestRun run, ClusterPool clusters, BorrowedCluster borrowed) {
+    private record FailedTest(String id, String name, Throwable failure) {}
+
+    private record Running(TestRun run, ClusterPool clusters) {
         void end(@Nullable Throwable failure) {
-            try (clusters;
-                    borrowed) {
-                run.finish(failure, borrowed.cluster());
+            try (clusters) {
+                run.finish(failure);
             }
         }
     }
 
     /** A cluster of this topology, not started yet. It gets a unique name instead of the topology's. */
     public static NonetCluster of(Topology topology) {
-        return new NonetCluster(requireNonNull(topology, "topology"));
+        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .getCallerClass();
+        return new NonetCluster(requireNonNull(topology, "topology"), caller);
     }
 
     /**
@@ -63,24 +91,31 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         }
         RunSettings settings = RunSettings.of(System.getProperties());
         Clock clock = Clock.systemUTC();
-        ClusterRequest request =
-                new ClusterRequest(topology, true, false, settings.keep().orElse(Keep.ON_FAILURE));
+        settings.cluster()
+                .ifPresent(name -> LOG.warn("A NonetCluster does not use cluster {}; it launches its own", name));
+        ClusterRequest request = new ClusterRequest(
+                settings.withVersions(owner, topology, Set.of()),
+                true,
+                false,
+                settings.keep().orElse(Keep.ON_FAILURE));
         ClusterPool clusters = new ClusterPool(
                 () -> Ryuk.connect(settings.ryuk()), settings.workingDirectory(), clock, Optional.empty());
-        TestRun run = TestRun.begin(
+        RunRecord record = RunRecord.start(
                 settings.runs(),
                 "NonetCluster",
-                Optional.empty(),
+                Optional.of("the tests of " + owner.getSimpleName()),
                 settings.seed(),
-                request,
+                request.topology(),
                 clusters.prepareImage(request),
-                "the tests that use this NonetCluster",
+                "# run the tests that use the NonetCluster of " + owner.getName(),
                 clock);
+        Running started = new Running(new TestRun(record, request.keep()), clusters);
         try {
-            running = new Running(run, clusters, clusters.borrow(request, run));
+            clusters.lend(request, started.run());
+            running = started;
+            STARTED.add(this);
         } catch (RuntimeException | Error e) {
-            run.finish(e, null);
-            clusters.close();
+            started.end(e);
             throw e;
         }
     }
@@ -90,17 +125,37 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     public void stop() {
         Running was = running;
         running = null;
+        STARTED.remove(this);
+        List<FailedTest> own = failures.stream()
+                .filter(test -> users.isEmpty() || users.stream().anyMatch(test.id()::startsWith))
+                .toList();
+        failures.clear();
+        users.clear();
         if (was != null) {
-            was.end(failure);
+            own.stream()
+                    .filter(test -> TestRun.isDefinite(test.failure()))
+                    .map(test -> Step.failed("test " + test.name(), Duration.ZERO, Story.reason(test.failure())))
+                    .forEach(was.run().timeline()::record);
+            was.end(TestRun.worst(own.stream().map(FailedTest::failure)));
         }
+    }
+
+    /** Called by Testcontainers before each test that uses the cluster, or before the class if its tests share it. */
+    @Override
+    public void beforeTest(TestDescription description) {
+        users.add(description.getTestId());
     }
 
     /** Called by Testcontainers after each test that used the cluster, or after the class if its tests share it. */
     @Override
     public void afterTest(TestDescription description, Optional<Throwable> throwable) {
-        if (failure == null) {
-            failure = throwable.orElse(null);
-        }
+        throwable.ifPresent(failure -> failures.add(
+                new FailedTest(description.getTestId(), description.getFilesystemFriendlyName(), failure)));
+    }
+
+    /** Tells all running clusters of a test that has failed. */
+    static void testFailed(String id, String name, Throwable failure) {
+        STARTED.forEach(cluster -> cluster.failures.add(new FailedTest(id, name, failure)));
     }
 
     /**
@@ -113,6 +168,6 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
             throw new IllegalStateException(
                     "The cluster is not running: call start(), or annotate the field with @Container and the class with @Testcontainers");
         }
-        return running.borrowed().cluster();
+        return running.run().cluster();
     }
 }

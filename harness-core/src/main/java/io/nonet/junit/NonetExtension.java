@@ -8,7 +8,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterPlace;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.Provisioner;
-import io.nonet.junit.ClusterPool.BorrowedCluster;
+import io.nonet.cluster.RunRecord;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
@@ -16,7 +16,6 @@ import io.nonet.topology.Topology;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.TestAbortedException;
 
 /**
  * A JUnit extension that gives each test a running cluster. Use {@link NonetTest}, or register it yourself with a topology built in
@@ -85,13 +83,13 @@ import org.opentest4j.TestAbortedException;
 public final class NonetExtension implements BeforeEachCallback, InvocationInterceptor, ParameterResolver {
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
-            Cluster.class, TestSession::cluster,
-            ConsulClient.class, session -> session.cluster().consul(),
-            NomadClient.class, session -> session.cluster().nomad(),
+            Cluster.class, session -> session.run().cluster(),
+            ConsulClient.class, session -> session.run().cluster().consul(),
+            NomadClient.class, session -> session.run().cluster().nomad(),
             Story.class, session -> new Story(session.run().timeline()),
             Timeline.class, session -> session.run().timeline(),
             RunFolder.class, session -> session.run().folder(),
-            Topology.class, session -> session.cluster().topology(),
+            Topology.class, session -> session.run().cluster().topology(),
             Random.class, session -> new Random(session.seed()));
 
     private static final Namespace NAMESPACE = Namespace.create(NonetExtension.class);
@@ -178,16 +176,17 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
         }
         long seed = settings.seed()
                 .orElseGet(() -> (long) ThreadLocalRandom.current().nextInt(SEED_LIMIT));
-        ClusterRequest recorded = clusters.withActualTopology(request);
-        TestRun run = TestRun.begin(
+        Topology topology = clusters.actualTopology(request);
+        RunRecord record = RunRecord.start(
                 settings.runs(),
                 test.getSimpleName() + "-" + method,
                 title(context),
                 Optional.of(seed),
-                recorded,
+                topology,
                 clusters.prepareImage(request),
                 settings.repeatCommand(test, method, seed),
                 Clock.systemUTC());
+        TestRun run = new TestRun(record, request.keep());
         RunObserver observer = context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(RunObserver.class))
                 .get(RunObserver.class, RunObserver.class);
         if (observer != null) {
@@ -196,10 +195,11 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
         }
         try {
             AnnotationSupport.findAnnotation(test, Scenario.class)
-                    .ifPresent(scenario -> ScenarioDescription.requireVersions(scenario, recorded.topology()));
-            return new TestSession(context, run, seed, clusters.borrow(request, run), new CopyOnWriteArrayList<>());
+                    .ifPresent(scenario -> ClusterRequest.requireVersions(scenario, topology));
+            clusters.lend(request, run);
+            return new TestSession(context, run, seed, new CopyOnWriteArrayList<>());
         } catch (RuntimeException | Error e) {
-            run.finish(e, null);
+            run.finish(e);
             throw e;
         }
     }
@@ -259,21 +259,11 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
      *
      * @param failures of its dynamic tests
      */
-    private record TestSession(
-            ExtensionContext context, TestRun run, long seed, BorrowedCluster borrowed, List<Throwable> failures)
+    private record TestSession(ExtensionContext context, TestRun run, long seed, List<Throwable> failures)
             implements AutoCloseable {
-        Cluster cluster() {
-            return borrowed.cluster();
-        }
-
         @Override
         public void close() {
-            try (borrowed) {
-                // A failure counts before a test that was only aborted.
-                Optional<Throwable> worst = Stream.concat(context.getExecutionException().stream(), failures.stream())
-                        .min(Comparator.comparing(TestAbortedException.class::isInstance));
-                run.finish(worst.orElse(null), cluster());
-            }
+            run.finish(TestRun.worst(Stream.concat(context.getExecutionException().stream(), failures.stream())));
         }
     }
 

@@ -62,7 +62,7 @@ public record ScenarioDescription(
 
     /** The versions of an agent that the scenario supports. */
     public VersionRange versions(Agent agent) {
-        return versions(scenario(), agent);
+        return ClusterRequest.versions(scenario(), agent);
     }
 
     /**
@@ -71,31 +71,11 @@ public record ScenarioDescription(
      * @throws EnvironmentUnusableException if it does not; the message contains the supported versions
      */
     public void requireVersions(Topology cluster) {
-        requireVersions(scenario(), cluster);
-    }
-
-    static void requireVersions(Scenario scenario, Topology cluster) {
-        for (Agent agent : Agent.values()) {
-            VersionRange range = versions(scenario, agent);
-            cluster.nodes(agent).stream()
-                    .map(node -> cluster.versions(node).of(agent))
-                    .filter(version -> !range.contains(version))
-                    .findFirst()
-                    .ifPresent(version -> {
-                        throw new EnvironmentUnusableException(
-                                "Scenario " + scenario.name() + " needs " + agent.label() + " " + range.text()
-                                        + ", found " + version + ".",
-                                "Choose another version; nonet scenario list shows the versions that each scenario needs.");
-                    });
-        }
+        ClusterRequest.requireVersions(scenario(), cluster);
     }
 
     private Scenario scenario() {
         return AnnotationSupport.findAnnotation(test, Scenario.class).orElseThrow();
-    }
-
-    private static VersionRange versions(Scenario scenario, Agent agent) {
-        return new VersionRange(agent == Agent.CONSUL ? scenario.consul() : scenario.nomad());
     }
 
     /**

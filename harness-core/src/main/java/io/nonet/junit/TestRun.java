@@ -1,5 +1,7 @@
 package io.nonet.junit;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
@@ -11,45 +13,38 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The run of one test: records on its timeline, which writes them to the run file, and saves logs and state in its folder.
- *
- * @param keepPolicy what to keep after the test
- * @param repeatCommand the command that repeats this test
- */
-record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implements LaunchFailure {
+/** The run of one test: its record, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
+final class TestRun implements LaunchFailure {
     private static final Logger LOG = LoggerFactory.getLogger(TestRun.class);
 
-    /**
-     * Creates the run's folder and file, and records the start of the test.
-     *
-     * @param name the test's name, which becomes part of the folder's name
-     * @param displayName the test's name in words; empty if it has none
-     * @param seed the seed for everything random in the test; empty if nothing is
-     * @param images the ids of the machine images by name
-     * @throws io.nonet.observe.RunFileException if the folder or the file cannot be written
-     */
-    static TestRun begin(
-            Path runs,
-            String name,
-            Optional<String> displayName,
-            Optional<Long> seed,
-            ClusterRequest request,
-            Map<String, String> images,
-            String repeatCommand,
-            Clock clock) {
-        RunRecord record =
-                RunRecord.start(runs, name, displayName, seed, request.topology(), images, repeatCommand, clock);
-        return new TestRun(record, request.keep(), repeatCommand);
+    private final RunRecord record;
+    private final Keep keepPolicy;
+
+    private volatile @Nullable Cluster cluster;
+    private volatile Runnable giveBack = () -> {};
+    private volatile boolean finished;
+
+    /** @param keepPolicy what to keep after the test */
+    TestRun(RunRecord record, Keep keepPolicy) {
+        this.record = record;
+        this.keepPolicy = keepPolicy;
+    }
+
+    /** Uses a cluster until {@link #finish}, which gives it back. */
+    void use(Cluster borrowed, Runnable whenFinished) {
+        cluster = borrowed;
+        giveBack = whenFinished;
+    }
+
+    Cluster cluster() {
+        return requireNonNull(cluster, "a test that has no cluster");
     }
 
     RunFolder folder() {
@@ -67,32 +62,49 @@ record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implemen
     }
 
     @Override
-    public void failed(Cluster cluster, RuntimeException cause) {
-        attachEvidence(cluster);
+    public void failed(Cluster notReady, RuntimeException cause) {
+        attachEvidence(notReady);
     }
 
     /** Saves the logs and the state of all nodes, and keeps them even if the test passes. Does nothing with {@link Keep#NEVER}. */
-    void attachEvidence(Cluster cluster) {
+    void attachEvidence(Cluster source) {
         if (keepPolicy != Keep.NEVER) {
             folder().keep();
-            Evidence.collect(cluster, folder());
+            Evidence.collect(source, folder());
         }
     }
 
     /**
      * Records the verdict, and saves the nodes' logs and state if the test failed or everything is kept. Then deletes the attachments that
-     * are not to be kept.
+     * are not to be kept, and gives the cluster back.
      *
      * <p>The HTML page is made from the run file when all tests have ended: by {@code ScenarioRunner} for {@code nonet scenario run}, by
      * {@code scenarios/pom.xml} for {@code mvn verify}, else by {@code nonet report}.
      *
      * @param failure the test's exception; null if it passed
-     * @param cluster null if the test did not get one
      */
-    void finish(@Nullable Throwable failure, @Nullable Cluster cluster) {
+    void finish(@Nullable Throwable failure) {
+        try {
+            recordEnd(failure);
+        } finally {
+            finished = true;
+            giveBack.run();
+        }
+    }
+
+    boolean isFinished() {
+        return finished;
+    }
+
+    /** Ends the record because the process is being stopped; does nothing if it has a verdict. */
+    void recordInterrupt() {
+        record.finish(Verdict.INCONCLUSIVE, "interrupted");
+    }
+
+    private void recordEnd(@Nullable Throwable failure) {
         if (failure != null && ShutdownHook.isProcessEnding()) {
             // The exception comes from the interrupt, and says nothing about the cluster.
-            record.finish(Verdict.INCONCLUSIVE, "interrupted");
+            recordInterrupt();
             return;
         }
         RunFinished result = result(failure);
@@ -105,16 +117,31 @@ record TestRun(RunRecord record, Keep keepPolicy, String repeatCommand) implemen
                     result.verdict(),
                     folder().path(),
                     timeline().redaction().apply(result.reason()),
-                    repeatCommand);
+                    record.command());
         }
         if (cluster != null && keepPolicy != Keep.NEVER && (!passed || keep())) {
             // A step, so that a command shows what it is waiting for. The run file has already ended.
-            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster));
+            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster()));
         }
         if (keep()) {
             folder().keep();
         }
         folder().discard();
+    }
+
+    /**
+     * The one of several tests' exceptions that decides their common verdict; null if there is none. A failure counts before a test that
+     * proved nothing, and that before one that was aborted. Of equal ones the first counts.
+     */
+    static @Nullable Throwable worst(Stream<Throwable> failures) {
+        return failures.min(Comparator.comparing((Throwable failure) -> !isDefinite(failure))
+                        .thenComparing(TestAbortedException.class::isInstance))
+                .orElse(null);
+    }
+
+    /** False if the test was only aborted, or proved nothing. */
+    static boolean isDefinite(Throwable failure) {
+        return result(failure).verdict() == Verdict.FAILED;
     }
 
     /** The verdict for a test that ended with this exception; null if it passed. */

@@ -511,6 +511,9 @@ public sealed interface Observation {
     @JsonTypeName("fault")
     record Fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail)
             implements Observation {
+        /** The detail of the stage {@link FaultStage#HEALED} if the fault was no longer in place by then. */
+        public static final String ENDED_EARLY = "it had ended earlier, at an unknown time";
+
         public Fault {
             requireNonNull(id, "id");
             requireNonNull(kind, "kind");

@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +50,11 @@ class AgentUpgradeTest {
     private final List<String> done = new ArrayList<>();
     private volatile String running = "1.14.3";
     private boolean starts = true;
+    /** The status of the checks by their services' names. */
+    private volatile Map<String, String> checksBefore = Map.of();
+
+    private volatile Map<String, String> checksAfter = Map.of();
+    private volatile Map<String, String> checksAtServers = Map.of();
 
     @TempDir
     private Path folder;
@@ -65,7 +71,9 @@ class AgentUpgradeTest {
         agent.setDispatcher(new Dispatcher() {
             @Override
             public MockResponse dispatch(RecordedRequest request) {
-                return new MockResponse.Builder().body(self()).build();
+                return new MockResponse.Builder()
+                        .body(answer(request.getUrl().encodedPath()))
+                        .build();
             }
         });
         agent.start(InetAddress.getByName("127.0.0.1"), 0);
@@ -140,6 +148,40 @@ class AgentUpgradeTest {
     }
 
     @Test
+    void waitsForChecksAtTheAgentWhileTheServersShowTheOldState() {
+        checksBefore = Map.of("web", "passing");
+        checksAfter = Map.of("web", "critical");
+        checksAtServers = checksBefore;
+
+        assertThatThrownBy(() -> upgrade(cluster(), "1.15.4"))
+                .isInstanceOf(NotReadyException.class)
+                .hasMessageContaining(
+                        "consul-0: checks that passed before the upgrade do not pass again: web check is critical.");
+    }
+
+    @Test
+    void waitsUntilTheServersKnowThatChecksPass() {
+        checksBefore = Map.of("web", "passing");
+        checksAfter = checksBefore;
+        checksAtServers = Map.of("web", "critical");
+
+        assertThatThrownBy(() -> upgrade(cluster(), "1.15.4"))
+                .isInstanceOf(NotReadyException.class)
+                .hasMessageContaining("web check is passing, but not yet for the servers");
+    }
+
+    @Test
+    void doesNotWaitForChecksThatFailedBeforeAreGoneOrBelongToAgents() {
+        checksBefore = Map.of("web", "passing", "broken", "critical", "gone", "passing", "nomad-client", "passing");
+        checksAfter = Map.of("web", "passing", "broken", "critical", "nomad-client", "critical");
+        checksAtServers = checksAfter;
+
+        upgrade(cluster(), "1.15.4");
+
+        assertThat(running).isEqualTo("1.15.4");
+    }
+
+    @Test
     void failsIfTheRecordOfUpgradesIsDamaged() throws IOException {
         upgrade(cluster(), "1.15.4");
         Files.writeString(folder.resolve(".nonet/nonet/versions.json"), "{");
@@ -176,6 +218,26 @@ class AgentUpgradeTest {
                 Instant.MAX,
                 ClusterDirectory.of(folder, "nonet").path());
         return new ProvisionedCluster("nonet", Optional.of(NINE), Optional.of(lease), List.of(), true).current();
+    }
+
+    private String answer(String path) {
+        return switch (path) {
+            case "/v1/agent/checks" ->
+                (running.equals("1.14.3") ? checksBefore : checksAfter)
+                        .entrySet().stream()
+                                .map(check -> '"' + check.getKey() + "\": " + json(check))
+                                .collect(joining(",", "{", "}"));
+            case "/v1/health/node/consul-0" ->
+                checksAtServers.entrySet().stream().map(AgentUpgradeTest::json).collect(joining(",", "[", "]"));
+            default -> self();
+        };
+    }
+
+    private static String json(Map.Entry<String, String> check) {
+        return """
+                {"Node": "consul-0", "CheckID": "%1$s", "Name": "%1$s check", "Status": "%2$s", "Output": "",
+                 "ServiceID": "%1$s", "ServiceName": "%1$s"}
+                """.formatted(check.getKey(), check.getValue());
     }
 
     private String self() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.RunRecord;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -101,17 +102,18 @@ class ClusterPoolTest {
     }
 
     private Throwable borrow(ClusterPool pool, ClusterRequest request) {
-        TestRun run = TestRun.begin(
+        RunRecord record = RunRecord.start(
                 folder.resolve("runs"),
                 "SomeTest-works",
                 Optional.empty(),
                 Optional.empty(),
-                request,
+                request.topology(),
                 Map.of(),
                 "mvn it",
                 CLOCK);
-        Throwable failure = catchThrowable(() -> pool.borrow(request, run));
-        run.finish(failure, null);
+        TestRun run = new TestRun(record, request.keep());
+        Throwable failure = catchThrowable(() -> pool.lend(request, run));
+        run.finish(failure);
         return failure;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.RunRecord;
 import io.nonet.observe.RecordedRun;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
@@ -29,7 +30,7 @@ class TestRunTest {
     @Test
     void recordsTheTestAndHowToRepeatIt() {
         TestRun run = begin(Keep.ON_FAILURE);
-        run.finish(null, null);
+        run.finish(null);
         RecordedRun recorded = RunFileReader.read(run.folder().runFile());
 
         assertThat(recorded.started().name()).isEqualTo("SomeTest-works");
@@ -45,7 +46,7 @@ class TestRunTest {
     @Test
     void endsWithTheVerdict() {
         TestRun run = begin(Keep.ON_FAILURE);
-        run.finish(new AssertionError("wrong"), null);
+        run.finish(new AssertionError("wrong"));
         RecordedRun recorded = RunFileReader.read(run.folder().runFile());
 
         assertThat(recorded.complete()).isTrue();
@@ -56,10 +57,22 @@ class TestRunTest {
     }
 
     @Test
+    void aFailureCountsBeforeATestThatProvedNothingOrWasAborted() {
+        Throwable aborted = new TestAbortedException();
+        Throwable vacuous = new VacuousScenarioError("there was traffic", new AssertionError("none"));
+        Throwable failed = new AssertionError("wrong");
+
+        assertThat(TestRun.worst(Stream.of(aborted, vacuous, failed, new AssertionError("later"))))
+                .isSameAs(failed);
+        assertThat(TestRun.worst(Stream.of(aborted, vacuous))).isSameAs(vacuous);
+        assertThat(TestRun.worst(Stream.of())).isNull();
+    }
+
+    @Test
     void deletesAttachmentsIfTheTestPassed() {
         TestRun run = begin(Keep.ON_FAILURE);
         Path attached = run.folder().attach("note.txt", "seen");
-        run.finish(null, null);
+        run.finish(null);
 
         assertThat(attached).doesNotExist();
         assertThat(run.folder().runFile()).exists();
@@ -69,21 +82,22 @@ class TestRunTest {
     void keepsAttachmentsWithKeepAlways() {
         TestRun run = begin(Keep.ALWAYS);
         Path attached = run.folder().attach("note.txt", "seen");
-        run.finish(null, null);
+        run.finish(null);
 
         assertThat(attached).exists();
     }
 
     private TestRun begin(Keep keep) {
-        return TestRun.begin(
+        RunRecord record = RunRecord.start(
                 runs,
                 "SomeTest-works",
                 Optional.of("it works"),
                 Optional.of(7L),
-                new ClusterRequest(Topology.nineNodes(), false, false, keep),
+                Topology.nineNodes(),
                 Map.of("nonet/machine", "sha256:1"),
                 "mvn it",
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        return new TestRun(record, keep);
     }
 
     static Stream<Arguments> failures() {

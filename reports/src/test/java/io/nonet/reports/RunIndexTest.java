@@ -2,6 +2,8 @@ package io.nonet.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.reporting.tooling.core.validator.DefaultValidator;
@@ -28,6 +31,20 @@ class RunIndexTest {
         assertThat(folder.resolve("junit.xml")).content().contains("failures=\"1\"");
         assertThat(folder.resolve("summary.md")).content().contains("1 failed, 1 passed");
         assertThat(folder.resolve("summary.json")).content().contains("nonet-summaries/1");
+    }
+
+    @Test
+    void countsAllFaultsOfAPassedRunAndNamesUnconfirmedOnes() throws IOException {
+        TestingRun run = new TestingRun("many");
+        for (int i = 1; i <= 400; i++) {
+            run.at(1, new Fault("f" + i + " kill", "kill", List.of("consul-0"), FaultStage.INJECTED, Optional.empty()));
+        }
+        Path file = run.at(2, new RunFinished(Verdict.PASSED, "every check held"))
+                .write(Files.createDirectories(folder.resolve("many")));
+
+        assertThat(RunIndex.writeReports(folder, "all", List.of(file)).orElseThrow())
+                .content()
+                .contains("<td class=\"n\">400</td>", "Nothing confirmed the effect of");
     }
 
     @Test

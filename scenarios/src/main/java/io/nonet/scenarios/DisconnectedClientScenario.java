@@ -49,6 +49,12 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
     private static final Duration STAYS_SO = Duration.ofSeconds(3);
 
     /**
+     * The {@code delay} in the {@code reschedule} block of the jobs whose tasks become unknown. Some versions of Nomad wait for it ({@code
+     * updateByReschedulable} in {@code scheduler/reconcile_util.go} of Nomad 1.6.3). Lost tasks are replaced at once.
+     */
+    private static final Duration RESCHEDULE_DELAY = Duration.ofSeconds(5);
+
+    /**
      * From the end of the fault until the duplicate task is stopped.
      *
      * <p>The client soon retries a heartbeat that is less than 30 s late ({@code getHeartbeatRetryIntv} in {@code client/client.go}), and
@@ -73,8 +79,9 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
     @Test
     @DisplayName("Nomad replaces a lost task and stops the old one")
     void itsTaskIsLostAndReplaced() {
-        disconnectClient("spread", "lost", LOST_STOPPED, allocation -> assertThat(allocation.desiredStatus())
-                .isEqualTo("stop"));
+        disconnectClient(
+                "spread", "lost", Duration.ZERO, LOST_STOPPED, allocation -> assertThat(allocation.desiredStatus())
+                        .isEqualTo("stop"));
     }
 
     @Test
@@ -83,15 +90,17 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
         disconnectClient(
                 cluster.topology().versions().hasDisconnectBlock() ? "spread-disconnect" : "spread-reconnecting",
                 "unknown",
+                RESCHEDULE_DELAY,
                 UNKNOWN_STOPPED,
                 allocation -> assertThat(allocation.clientStatus())
                         .isEqualTo(allocation.desiredStatus().equals("run") ? "running" : "complete"));
     }
 
-    private void disconnectClient(String jobId, String status, Bound stopped, Consumer<Allocation> checkOldTask) {
+    private void disconnectClient(
+            String jobId, String status, Duration delay, Bound stopped, Consumer<Allocation> checkOldTask) {
         NodeSpec client = clients().get(0);
         List<NodeSpec> others = without(client, clients());
-        Replacement replacement = Replacement.expected(cluster, story);
+        Replacement replacement = Replacement.expected(cluster, story, delay);
         RunningJob job = step("run a job with a task on every client", () -> RunningJob.run(cluster, shipped(jobId)));
         premise("each task runs once", await("each task once", SOON), () -> requireEachOnce(job));
         Allocation oldTask = job.runningOn(client).get(0);

@@ -11,7 +11,6 @@ import io.nonet.observe.Bound;
 import io.nonet.scenarios.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -71,7 +70,7 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
                 : raft.writeThroughOthers(leader)) {
             raft.awaitWrites("before the fault", traffic, 0);
 
-            Map<String, String> acknowledged = new HashMap<>();
+            WriteTraffic duringHeal;
             try (var injection = inject(fault.kind() + " the leader's agent", fault)) {
                 Bound bound = raft.electionTime();
                 long elected = raft.awaitElection(leader, term, injection);
@@ -81,12 +80,11 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
                 raft.measureWriteOutage(traffic, injection, bound);
                 raft.awaitWrites("after the election", traffic, elected);
 
-                acknowledged.putAll(healDuringWrite(injection, toLeader));
+                duringHeal = healDuringWrite(injection, toLeader);
                 raft.checkBecameFollower(leader);
             }
             step("stop the writes", traffic::close);
-            acknowledged.putAll(traffic.acknowledged());
-            raft.checkNoWriteLost(acknowledged);
+            raft.checkNoWriteLost(traffic, duringHeal);
         }
         awaitReady();
     }
@@ -95,15 +93,15 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
      * Starts to write to the old leader, then heals the fault.
      *
      * @param toLeader the writer, by the old leader's name
-     * @return the writes that the old leader acknowledged
+     * @return the stopped traffic to the old leader
      */
-    private Map<String, String> healDuringWrite(Injection injection, Map<String, Writer> toLeader) {
+    private WriteTraffic healDuringWrite(Injection injection, Map<String, Writer> toLeader) {
         WriteTraffic traffic = new WriteTraffic(toLeader, 1, cluster.timeline());
         try (traffic) {
             step("restart or resume the old leader", injection::heal);
             step("wait until it answers", injection::awaitHealed);
             premise("writes sent to the old leader have ended", () -> traffic.awaitAttempts(ENOUGH_ATTEMPTS));
         }
-        return traffic.acknowledged();
+        return traffic;
     }
 }

@@ -14,7 +14,6 @@ import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -60,7 +59,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
         NodeSpec leader = raft.leader();
         raft.recordLeader(leader);
         NodeSpec removed = without(leader, system.servers()).get(0);
-        Map<String, String> acknowledged = new HashMap<>(raft.writeForAWhile("before the faults"));
+        WriteTraffic before = raft.writeForAWhile("before the faults");
 
         NodeSpec leaderNow = removeAndBringBack(raft, leader, removed);
         NodeSpec otherVoter =
@@ -79,8 +78,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
         awaitReady();
         check("all servers have a vote again", () -> assertThat(names(system, raft.leader(), RaftServer::voter))
                 .hasSameSizeAs(system.servers()));
-        acknowledged.putAll(raft.writeForAWhile("after the faults"));
-        raft.checkNoWriteLost(acknowledged);
+        raft.checkNoWriteLost(before, raft.writeForAWhile("after the faults"));
     }
 
     /** Returns the leader at the end. It may be a new one, as the removed server's return may cause an election. */

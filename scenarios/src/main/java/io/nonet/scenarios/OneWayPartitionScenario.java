@@ -62,9 +62,7 @@ public record OneWayPartitionScenario(Cluster cluster, Story story) implements C
     private void onlyReceives(RaftStory raft) {
         raft.checkLeaderIsReplaced(
                 "drop everything that the leader sends",
-                leader -> NetworkFault.drop(Partition.oneWay(List.of(leader.name()), othersThan(leader))),
-                raft.electionTime(),
-                leader -> {});
+                leader -> NetworkFault.drop(Partition.oneWay(List.of(leader.name()), othersThan(leader))));
     }
 
     private void onlySends(RaftStory raft) {

@@ -61,11 +61,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
     }
 
     private void isolateLeader(RaftStory raft, Function<Partition, NetworkFault> effect) {
-        raft.checkLeaderIsReplaced(
-                "cut the leader off from all other nodes",
-                leader -> effect.apply(isolate(leader)),
-                raft.electionTime(),
-                leader -> {});
+        raft.checkLeaderIsReplaced("cut the leader off from all other nodes", leader -> effect.apply(isolate(leader)));
     }
 
     private void isolateFollower(RaftStory raft) {

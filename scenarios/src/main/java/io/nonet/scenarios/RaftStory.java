@@ -17,6 +17,7 @@ import io.nonet.scenarios.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
     /** For writes that should all succeed, even on a busy machine. */
     static final Duration LONG_CALL_TIMEOUT = Duration.ofSeconds(10);
+
+    /** For a restarted server to read its log and to catch up with the leader. */
+    static final Duration RESTARTS_WITHIN = Duration.ofMinutes(1);
 
     private static final int ENOUGH_WRITES = 20;
     /** For each server that is cut off. An attempt ends with a refusal or a timeout. */
@@ -57,14 +61,43 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         return new RaftStory(cluster, story, cluster.nomadSystem());
     }
 
+    /** Finds the leader that all servers agree on, as a step. */
     public NodeSpec leader() {
-        return leader(system);
+        return step("find the leader that all servers agree on", () -> system.leader());
     }
 
     List<NodeSpec> serversLeaderFirst() {
         NodeSpec leader = leader();
         return Stream.concat(Stream.of(leader), without(leader, system.servers()).stream())
                 .toList();
+    }
+
+    /**
+     * Restarts all servers one by one, the leader last.
+     *
+     * @param restart gets the next server and the current leader
+     */
+    public void leaderLast(BiConsumer<NodeSpec, NodeSpec> restart) {
+        List<NodeSpec> left = new ArrayList<>(system.servers());
+        while (!left.isEmpty()) {
+            NodeSpec leader = leader();
+            NodeSpec next = without(leader, left).stream().findFirst().orElse(leader);
+            restart.accept(next, leader);
+            left.remove(next);
+        }
+    }
+
+    /**
+     * Waits until a restarted server has applied its log up to this index.
+     *
+     * <p>Autopilot checks only every few seconds, so its first report may be from before the restart. Neither the report nor this index
+     * proves that the server's state is up to date: Raft counts an entry as applied when it passes it on.
+     */
+    public void awaitCaughtUp(NodeSpec server, long index) {
+        step(
+                "wait until " + server.name() + " has caught up",
+                await(server.name() + " caught up", RESTARTS_WITHIN),
+                () -> assertThat(system.raft(server).appliedIndex()).isGreaterThanOrEqualTo(index));
     }
 
     /** Records the leader on the timeline, from which the report draws its lane of leaders. Returns its term. */
@@ -80,7 +113,8 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         return cluster.topology().raftMultiplier();
     }
 
-    Bound electionTime() {
+    /** The longest time from the leader's death to a new leader, in this cluster. */
+    public Bound electionTime() {
         return ElectionBound.electionTime(raftMultiplier());
     }
 
@@ -96,7 +130,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             try (var injection = inject(description, fault)) {
                 duringFault.accept(injection, traffic);
             }
-            checkNoWriteLost(traffic.acknowledged());
+            checkNoWriteLost(traffic);
         }
         awaitReady();
     }
@@ -104,6 +138,13 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     /**
      * Breaks the leader's network. The other servers elect a new leader in time, and the old one acknowledges no more writes. Once the
      * network is healed, the old leader is a follower, and all servers have the same data.
+     */
+    void checkLeaderIsReplaced(String description, Function<NodeSpec, NetworkFault> fault) {
+        checkLeaderIsReplaced(description, fault, electionTime(), oldLeader -> {});
+    }
+
+    /**
+     * The same with another bound, or more checks.
      *
      * @param election the longest time that the election may take
      * @param duringFault further checks, given the old leader, once there is a new one
@@ -131,7 +172,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             }
             checkBecameFollower(leader);
             step("stop the writes", traffic::close);
-            checkNoWriteLost(traffic.acknowledged());
+            checkNoWriteLost(traffic);
         }
         awaitReady();
     }
@@ -170,14 +211,14 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         });
     }
 
-    /** Writes through all servers for a while, and returns the acknowledged writes. */
-    Map<String, String> writeForAWhile(String when) {
+    /** Writes through all servers for a while, and returns the stopped traffic. */
+    WriteTraffic writeForAWhile(String when) {
         long start = now();
         WriteTraffic traffic = writeThrough(system.servers(), CALL_TIMEOUT);
         try (traffic) {
             awaitWrites(when, traffic, start);
         }
-        return traffic.acknowledged();
+        return traffic;
     }
 
     /** Starts to write through two agents on other nodes, in client mode if there are any: those are last in the list. */
@@ -212,7 +253,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     /**
-     * Checks that the other servers replace a leader that a fault has stopped, within {@link ElectionBound#electionTime}.
+     * Checks that the other servers replace a leader that a fault has stopped, within {@link #electionTime}.
      *
      * @param oldTerm as {@link #recordLeader} returned it before the fault
      * @return when they agreed on the new leader, on the timeline
@@ -360,8 +401,10 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         system.join(server, without(server, system.servers()).get(0));
     }
 
-    /** Checks that every server has all acknowledged writes, and that all servers have the same data. */
-    void checkNoWriteLost(Map<String, String> acknowledged) {
+    /** Checks that every server has all acknowledged writes of this traffic, and that all servers have the same data. */
+    void checkNoWriteLost(WriteTraffic... stopped) {
+        Map<String, String> acknowledged = new HashMap<>();
+        Stream.of(stopped).map(WriteTraffic::acknowledged).forEach(acknowledged::putAll);
         measure("acknowledged-writes", acknowledged.size(), "writes");
         // The first data counts, even if writes are missing. Only calls that fail are repeated: healing closes the
         // connections over which servers forward calls, and Nomad then answers "stream closed".

@@ -30,19 +30,26 @@ public final class Replacement {
 
     private final Cluster cluster;
     private final Story story;
+    private final Duration rescheduleDelay;
     private long term;
     /** When the leader of this term was last seen, on the timeline. */
     private long termSeenAt;
 
-    private Replacement(Cluster cluster, Story story) {
+    private Replacement(Cluster cluster, Story story, Duration rescheduleDelay) {
         this.cluster = cluster;
         this.story = story;
+        this.rescheduleDelay = rescheduleDelay;
         rememberTerm(awaitTerm());
     }
 
     /** Call this before the client is lost: it remembers the leader's term. */
     public static Replacement expected(Cluster cluster, Story story) {
-        return new Replacement(cluster, story);
+        return expected(cluster, story, Duration.ZERO);
+    }
+
+    /** The same for tasks that Nomad may replace only after the {@code delay} in their job's {@code reschedule} block. */
+    static Replacement expected(Cluster cluster, Story story, Duration rescheduleDelay) {
+        return new Replacement(cluster, story, rescheduleDelay);
     }
 
     /** Waits until the current leader has received a heartbeat from each of these clients, even if it was elected meanwhile. */
@@ -83,17 +90,19 @@ public final class Replacement {
             awaitReplaced(step, replaced);
             return cluster.timeline().since(lostAt);
         });
-        story.measure(measurement, taken, awaitTerm() == term ? bySameLeader() : byNewLeader());
+        Bound bound = awaitTerm() == term ? bySameLeader(rescheduleDelay) : byNewLeader(rescheduleDelay);
+        story.measure(measurement, taken, bound);
     }
 
     private void awaitReplaced(String step, ThrowingRunnable replaced) {
         try {
-            await(step, bySameLeader().twice()).untilAsserted(replaced);
+            await(step, bySameLeader(rescheduleDelay).twice()).untilAsserted(replaced);
         } catch (ConditionTimeoutException e) {
             if (!hasNewLeader()) {
                 throw e;
             }
-            Duration rest = Duration.ofSeconds(Math.round(byNewLeader().limit()));
+            Duration rest =
+                    Duration.ofSeconds(Math.round(byNewLeader(rescheduleDelay).limit()));
             await(step, rest).untilAsserted(replaced);
         }
     }
@@ -122,9 +131,13 @@ public final class Replacement {
      * min_heartbeat_ttl} until the next one (more only with many clients, see {@code max_heartbeats_per_second}). It gives the client up
      * {@code heartbeat_grace} after that. Both settings are in {@code DefaultConfig} in {@code nomad/config.go}.
      */
-    static Bound bySameLeader() {
+    static Bound bySameLeader(Duration rescheduleDelay) {
+        long delay = rescheduleDelay.toSeconds();
+        String delayed = delay == 0 ? "" : " + reschedule delay " + delay + " s";
         return new Bound(
-                2 * 10 + 10 + 5, "s", "2 × min_heartbeat_ttl 10 s + heartbeat_grace 10 s + 5 s for a busy machine");
+                2 * 10 + 10 + delay + 5,
+                "s",
+                "2 × min_heartbeat_ttl 10 s + heartbeat_grace 10 s" + delayed + " + 5 s for a busy machine");
     }
 
     /**
@@ -133,10 +146,8 @@ public final class Replacement {
      * <p>{@code initializeHeartbeatTimers} in {@code nomad/heartbeat.go}: a new leader does not know the time of a client's last heartbeat,
      * so it gives the client up {@code failover_heartbeat_ttl} of {@code DefaultConfig} after the election.
      */
-    static Bound byNewLeader() {
-        return new Bound(
-                bySameLeader().limit() + 300,
-                "s",
-                bySameLeader().formula() + " + failover_heartbeat_ttl 300 s of a new leader");
+    static Bound byNewLeader(Duration rescheduleDelay) {
+        Bound same = bySameLeader(rescheduleDelay);
+        return new Bound(same.limit() + 300, "s", same.formula() + " + failover_heartbeat_ttl 300 s of a new leader");
     }
 }

@@ -9,10 +9,8 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -78,7 +76,7 @@ public record RingScenario(Cluster cluster, Story story) implements ClusterStory
         List<NodeSpec> servers = raft.system().servers();
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
-        Map<String, String> acknowledged = new HashMap<>(raft.writeForAWhile("before the fault"));
+        WriteTraffic before = raft.writeForAWhile("before the fault");
         Partition ring = Partition.ring(names(servers));
         try (var cut = inject("let each server receive only from the next two in a ring", NetworkFault.drop(ring))) {
             premise("the fault took effect", cut::awaitEffect);
@@ -88,8 +86,7 @@ public record RingScenario(Cluster cluster, Story story) implements ClusterStory
             NodeSpec elected = raft.healNetwork(cut);
             raft.checkLaterTerm("a leader was elected in a later term", elected, term);
         }
-        acknowledged.putAll(raft.writeForAWhile("after the fault"));
-        raft.checkNoWriteLost(acknowledged);
+        raft.checkNoWriteLost(before, raft.writeForAWhile("after the fault"));
         awaitReady();
     }
 }

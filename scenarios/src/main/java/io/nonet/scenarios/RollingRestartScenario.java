@@ -18,11 +18,9 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadStory;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,8 +34,7 @@ import org.junit.jupiter.api.Test;
 public record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
     /** The count in the file of the job {@code web}. */
     private static final int TASKS = 3;
-    /** For a restarted server to read its log and to catch up with the leader. */
-    public static final Duration CATCHES_UP = Duration.ofMinutes(1);
+
     /** The longest time between two acknowledged writes on a busy machine, as long as there is a leader. */
     private static final Duration USUAL_GAP = Duration.ofSeconds(1);
 
@@ -89,7 +86,7 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
         long term = raft.recordLeader(first);
         try (var traffic = raft.writeThroughOthers(first)) {
             raft.awaitWrites("before the first restart", traffic, 0);
-            leaderLast(system, (next, leader) -> restartOne(raft, restart, next, leader, traffic));
+            raft.leaderLast((next, leader) -> restartOne(raft, restart, next, leader, traffic));
             long elected = system.raft(raft.leader()).term();
             measure("elections", (double) (elected - term), "elections");
             for (NodeSpec node : system.agents()) {
@@ -98,22 +95,7 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
                 }
             }
             step("stop the writes", traffic::close);
-            raft.checkNoWriteLost(traffic.acknowledged());
-        }
-    }
-
-    /**
-     * Restarts all servers one by one, the leader last.
-     *
-     * @param restart gets the next server and the current leader
-     */
-    public void leaderLast(AgentSystem system, BiConsumer<NodeSpec, NodeSpec> restart) {
-        List<NodeSpec> left = new ArrayList<>(system.servers());
-        while (!left.isEmpty()) {
-            NodeSpec leader = leader(system);
-            NodeSpec next = without(leader, left).stream().findFirst().orElse(leader);
-            restart.accept(next, leader);
-            left.remove(next);
+            raft.checkNoWriteLost(traffic);
         }
     }
 
@@ -133,18 +115,14 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
         step(
                 "restart the agent of " + node.name() + (node.equals(leader) ? ", the leader" : ""),
                 () -> restart.accept(node));
-        step("wait until it answers", () -> await(node.name() + " answers", CATCHES_UP)
+        step("wait until it answers", () -> await(node.name() + " answers", RaftStory.RESTARTS_WITHIN)
                 .until(() -> system.answers(node)));
         premise("the agent runs as a new process", () -> assertThat(services.processId(system.service()))
                 .isNotEqualTo(process));
         Bound election = raft.electionTime();
         raft.awaitAgreedLeader(election);
         if (system.servers().contains(node)) {
-            // Autopilot checks only every few seconds, so its first report may be from before the restart.
-            step(
-                    "wait until " + node.name() + " has caught up",
-                    await(node.name() + " caught up", CATCHES_UP),
-                    () -> assertThat(system.raft(node).appliedIndex()).isGreaterThanOrEqualTo(before.lastLogIndex()));
+            raft.awaitCaughtUp(node, before.lastLogIndex());
         }
         awaitReady();
         raft.awaitWrites("after the restart of " + node.name(), traffic, now());

@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.nonet.chaos.ClockFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Drift;
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
@@ -31,6 +33,8 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.TimedObservation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import java.io.IOException;
@@ -76,6 +80,32 @@ class FaultsIT {
                     .isInstanceOf(VacuousFaultException.class)
                     .hasMessageContaining("nomad-client-0>consul-1:8300/tcp: answered");
         }
+    }
+
+    @Test
+    void recordsThatAFaultEndedBeforeItWasHealed() {
+        ProcessFault pause = new ProcessFault("nomad-client-1", Service.NOMAD, ProcessFault.Action.PAUSE);
+        Runnable resume = () -> cluster.machine("nomad-client-1").services().resume(Service.NOMAD);
+
+        assertThat(healedAfter(CUT, () -> {})).containsExactly("healed");
+        assertThat(healedAfter(CUT, () -> new LinkControl(cluster).force(Map.of())))
+                .containsExactly(ENDED_EARLY);
+        assertThat(healedAfter(pause, resume)).containsExactly(ENDED_EARLY);
+    }
+
+    /** How the end of a fault is recorded if something happens while it is active. */
+    private List<String> healedAfter(Fault fault, Runnable meanwhile) {
+        String id;
+        try (Injection injection = chaos.inject(fault)) {
+            id = injection.id() + " " + fault.kind();
+            injection.awaitEffect();
+            meanwhile.run();
+        }
+        return cluster.timeline().snapshot().fault(id).stream()
+                .map(TimedObservation::observation)
+                .filter(seen -> seen.stage() == FaultStage.HEALED)
+                .map(seen -> seen.detail().orElseThrow())
+                .toList();
     }
 
     @Test

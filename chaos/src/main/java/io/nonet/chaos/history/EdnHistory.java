@@ -36,6 +36,7 @@ final class EdnHistory implements Parseable {
     private static final List<String> FIELDS = List.of("process", "type", "f", "key", "value", "time");
 
     private final Lines lines;
+    private final HistoryBuilder builder;
     private Line line = new Line(1, "", true);
     /** The text of that line, with its line feed. */
     private String text = "";
@@ -44,8 +45,9 @@ final class EdnHistory implements Parseable {
     /** Whether the parser has reached the end of the file. */
     private boolean ranOut;
 
-    EdnHistory(Lines lines) {
+    EdnHistory(Lines lines, HistoryBuilder builder) {
         this.lines = lines;
+        this.builder = builder;
     }
 
     /** Whether a file has this format, judging by its beginning. */
@@ -81,24 +83,24 @@ final class EdnHistory implements Parseable {
                     continue;
                 }
                 if (!(json(value) instanceof ObjectNode event)) {
-                    throw lines.wrong(number, "expected a map of EDN, found " + value);
+                    throw builder.wrong(number, "expected a map of EDN, found " + value);
                 }
                 if (event.path("process").isIntegralNumber()) {
                     events.accept(new Line(number, event.retain(FIELDS).toString(), true));
                 }
             } catch (EdnException | NumberFormatException e) {
                 if (!ranOut || line.ended()) {
-                    throw lines.wrong(number, "expected a map of EDN, but " + e.getMessage());
+                    throw builder.wrong(number, "expected a map of EDN, but " + e.getMessage());
                 }
                 // The reader of JSON recognises an unfinished object as cut off.
                 events.accept(new Line(number, "{", false));
                 return;
             } catch (StackOverflowError e) {
-                throw lines.wrong(number, "expected a map of EDN, found one that is too deep");
+                throw builder.wrong(number, "expected a map of EDN, found one that is too deep");
             }
         }
         if (skipSpace()) {
-            throw lines.wrong(line.number(), "expected nothing after the end of the vector");
+            throw builder.wrong(line.number(), "expected nothing after the end of the vector");
         }
     }
 

@@ -50,15 +50,16 @@ public final class Histories {
     }
 
     static History read(Path file, Optional<Model> model, int maxOperations) {
-        Optional<HistoryFile> events = readEvents(file, maxOperations);
+        HistoryBuilder builder = new HistoryBuilder(file.toString(), maxOperations);
+        Optional<HistoryFile> events = readEvents(file, builder);
         if (events.isPresent()) {
             return events.get().history(model);
         }
-        RunHistory run = new RunHistory(file.toString(), maxOperations);
+        RunHistory run = new RunHistory(builder);
         try {
             RunFileEnd end = RunFileReader.read(file, run::add);
             if (end.cutOff()) {
-                run.builder.cutOff(end.lines());
+                builder.cutOff(end.lines());
             }
             return run.history(model);
         } catch (RunFileException e) {
@@ -67,10 +68,10 @@ public final class Histories {
     }
 
     /** Reads a file of events; empty if it is a run file instead. A method of its own, so that the bytes are freed afterwards. */
-    private static Optional<HistoryFile> readEvents(Path file, int maxOperations) {
+    private static Optional<HistoryFile> readEvents(Path file, HistoryBuilder builder) {
         byte[] bytes = bytes(file);
         if (!isRun(bytes)) {
-            return Optional.of(HistoryFile.read(file.toString(), bytes, maxOperations));
+            return Optional.of(new HistoryFile(bytes, builder));
         }
         if (!Files.isRegularFile(file)) {
             throw new HistoryException(file + ": a run cannot be read from a pipe; give its file or folder", null);
@@ -86,7 +87,7 @@ public final class Histories {
     public static History of(Observations seen, Model model) {
         String name = "recorded requests";
         return inMemory(name, () -> {
-            RunHistory run = new RunHistory(name, HistoryBuilder.MAX_OPERATIONS);
+            RunHistory run = new RunHistory(new HistoryBuilder(name, HistoryBuilder.MAX_OPERATIONS));
             seen.all().forEach(run::add);
             return run.history(Optional.of(model));
         });
@@ -141,13 +142,11 @@ public final class Histories {
      * <p>Requests of other models are ignored, unless they use one of the history's keys.
      */
     private static final class RunHistory {
-        private final String file;
         private final HistoryBuilder builder;
         private int line;
 
-        RunHistory(String file, int maxOperations) {
-            this.file = file;
-            this.builder = new HistoryBuilder(file, maxOperations);
+        RunHistory(HistoryBuilder builder) {
+            this.builder = builder;
         }
 
         /** Adds two events: the request, and its answer. */
@@ -172,8 +171,7 @@ public final class Histories {
             try {
                 return HistoryFile.json(request.value().orElse("null"));
             } catch (JsonProcessingException e) {
-                throw new HistoryException(
-                        file + ":" + line + ": value: expected JSON text, but " + FileErrors.reason(e), e);
+                throw builder.wrong(line, "value: expected JSON text, but " + FileErrors.reason(e));
             }
         }
 

@@ -63,9 +63,14 @@ final class HistoryBuilder {
         if (event.isRequest() && ++requests > maxOperations) {
             String problem = "there are more than %,d operations, the most that can be judged at once; each key is"
                     + " judged by itself, so split the file by key";
-            throw new HistoryException(file + ":" + event.line() + ": " + problem.formatted(maxOperations), null);
+            throw wrong(event.line(), problem.formatted(maxOperations));
         }
         events.add(event);
+    }
+
+    /** The exception to throw if a line is invalid. */
+    HistoryException wrong(int line, String problem) {
+        return new HistoryException(file + ":" + line + ": " + problem, null);
     }
 
     /** The same object for equal names of processes, functions, keys and agents. */

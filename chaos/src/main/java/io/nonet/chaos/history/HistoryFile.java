@@ -59,35 +59,27 @@ final class HistoryFile {
     private static final Pattern PARTIAL_TOKEN =
             Pattern.compile("(?:(?<=[0-9])[.eE][-+]?|(?<=[:,\\[ ])(?:-|tr?u?|fa?l?s?|nu?l?))$");
 
-    private final String file;
     private final HistoryBuilder builder;
     private JsonNode initial = NullNode.getInstance();
     /** The line of {@link #initial}; 0 if there is none. */
     private int initialLine;
 
-    private HistoryFile(String file, int maxOperations) {
-        this.file = file;
-        this.builder = new HistoryBuilder(file, maxOperations);
-    }
-
     /**
      * Reads a file. Call {@link #history} afterwards; by then the bytes of the file need not be in memory any more.
      *
-     * @param file its name, for messages
      * @throws HistoryException if a line is invalid, or there are too many operations
      */
-    static HistoryFile read(String file, byte[] bytes, int maxOperations) {
-        HistoryFile history = new HistoryFile(file, maxOperations);
-        Lines lines = new Lines(file, bytes);
-        if (EdnHistory.isEdn(new Lines(file, bytes))) {
-            new EdnHistory(lines).forEachEvent(history::addLine);
-            EdnHistory.separateKeys(history.builder.events());
+    HistoryFile(byte[] bytes, HistoryBuilder builder) {
+        this.builder = builder;
+        Lines lines = new Lines(bytes);
+        if (EdnHistory.isEdn(new Lines(bytes))) {
+            new EdnHistory(lines, builder).forEachEvent(this::addLine);
+            EdnHistory.separateKeys(builder.events());
         } else {
             while (lines.hasNext()) {
-                history.addLine(lines.next());
+                addLine(lines.next());
             }
         }
-        return history;
     }
 
     private void addLine(Line line) {
@@ -99,7 +91,7 @@ final class HistoryFile {
         try {
             if (!(json(text) instanceof ObjectNode json)) {
                 String shown = text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + " …";
-                throw wrong(number, "expected a JSON object, found " + shown);
+                throw builder.wrong(number, "expected a JSON object, found " + shown);
             }
             if (json.has(INITIAL)) {
                 addInitial(number, json);
@@ -108,7 +100,7 @@ final class HistoryFile {
             }
         } catch (JsonProcessingException e) {
             if (line.ended() || !isBeginning(text)) {
-                throw wrong(number, "expected a JSON object, but " + FileErrors.reasonInLine(e));
+                throw builder.wrong(number, "expected a JSON object, but " + FileErrors.reasonInLine(e));
             }
             builder.cutOff(number);
         }
@@ -127,13 +119,13 @@ final class HistoryFile {
 
     private void addInitial(int number, ObjectNode json) {
         if (json.size() > 1) {
-            throw wrong(number, INITIAL + ": expected nothing else in its line, found " + json);
+            throw builder.wrong(number, INITIAL + ": expected nothing else in its line, found " + json);
         }
         if (!builder.events().isEmpty()) {
-            throw wrong(number, INITIAL + ": expected before the first event, found after it");
+            throw builder.wrong(number, INITIAL + ": expected before the first event, found after it");
         }
         if (initialLine > 0) {
-            throw wrong(number, INITIAL + ": expected in one line, found again after line " + initialLine);
+            throw builder.wrong(number, INITIAL + ": expected in one line, found again after line " + initialLine);
         }
         initialLine = number;
         initial = json.get(INITIAL);
@@ -166,7 +158,7 @@ final class HistoryFile {
                 .findFirst()
                 .ifPresent(value -> {
                     String expected = "expected an array of what is in the " + model.word();
-                    throw wrong(initialLine, INITIAL + ": " + expected + ", found " + value);
+                    throw builder.wrong(initialLine, INITIAL + ": " + expected + ", found " + value);
                 });
         return builder.build(model, initial, byKey);
     }
@@ -175,12 +167,12 @@ final class HistoryFile {
         if (!builder.events().isEmpty()) {
             Event earlier = builder.events().get(builder.events().size() - 1);
             if (earlier.time().isPresent() != event.time().isPresent()) {
-                throw wrong(event.line(), "time: expected in all events or in none");
+                throw builder.wrong(event.line(), "time: expected in all events or in none");
             }
             long before = earlier.time().orElse(0);
             long now = event.time().orElse(0);
             if (now < before) {
-                throw wrong(
+                throw builder.wrong(
                         event.line(),
                         "time: expected %d or later, as in line %d, found %d; put the events in the order of their times"
                                 .formatted(before, earlier.line(), now));
@@ -213,14 +205,10 @@ final class HistoryFile {
                 field(json, "freshness").map(node -> freshness(line, node)));
     }
 
-    private HistoryException wrong(int line, String problem) {
-        return new HistoryException(file + ":" + line + ": " + problem, null);
-    }
-
     /** @param within the prefix of the field's name in messages */
     private String required(int line, String within, ObjectNode json, String field, String expected) {
         return scalar(line, json, field)
-                .orElseThrow(() -> wrong(line, within + field + ": expected " + expected + ", found nothing"));
+                .orElseThrow(() -> builder.wrong(line, within + field + ": expected " + expected + ", found nothing"));
     }
 
     private Optional<Outcome> outcome(int line, ObjectNode json) {
@@ -231,7 +219,7 @@ final class HistoryFile {
             case "ok" -> Optional.of(Outcome.OK);
             case "fail" -> Optional.of(Outcome.FAIL);
             case "info" -> Optional.of(Outcome.INFO);
-            default -> throw wrong(line, "type: expected " + expected + ", found " + word);
+            default -> throw builder.wrong(line, "type: expected " + expected + ", found " + word);
         };
     }
 
@@ -240,7 +228,7 @@ final class HistoryFile {
             if (node.isTextual() || node.isIntegralNumber()) {
                 return builder.name(node.asText());
             }
-            throw wrong(line, field + ": expected a text or a whole number, found " + node);
+            throw builder.wrong(line, field + ": expected a text or a whole number, found " + node);
         });
     }
 
@@ -250,17 +238,17 @@ final class HistoryFile {
             if (node.isNumber() && node.canConvertToLong() && node.canConvertToExactIntegral()) {
                 return node.longValue();
             }
-            throw wrong(line, within + field + ": expected a whole number, found " + node);
+            throw builder.wrong(line, within + field + ": expected a whole number, found " + node);
         });
     }
 
     private Freshness freshness(int line, JsonNode node) {
         if (!(node instanceof ObjectNode json)) {
-            throw wrong(line, "freshness: expected an object, found " + node);
+            throw builder.wrong(line, "freshness: expected an object, found " + node);
         }
         String mode = required(line, "freshness.", json, "mode", "a mode");
         if (!MODES.contains(mode)) {
-            throw wrong(line, "freshness.mode: expected default, consistent or stale, found " + mode);
+            throw builder.wrong(line, "freshness.mode: expected default, consistent or stale, found " + mode);
         }
         return new Freshness(
                 mode,
@@ -270,7 +258,7 @@ final class HistoryFile {
                     if (known.isBoolean()) {
                         return known.booleanValue();
                     }
-                    throw wrong(line, "freshness.knownLeader: expected true or false, found " + known);
+                    throw builder.wrong(line, "freshness.knownLeader: expected true or false, found " + known);
                 }));
     }
 
@@ -285,14 +273,12 @@ final class HistoryFile {
      *
      * <p>Ignores a byte order mark at the beginning, and an incomplete last character of a file that was cut off.
      */
-    static final class Lines {
-        private final String file;
+    final class Lines {
         private final byte[] bytes;
         private int at;
         private int number;
 
-        Lines(String file, byte[] bytes) {
-            this.file = file;
+        Lines(byte[] bytes) {
             this.bytes = bytes;
         }
 
@@ -320,15 +306,11 @@ final class HistoryFile {
             at++;
             number++;
             if (StandardCharsets.UTF_8.newDecoder().decode(line, text, ended).isError()) {
-                throw wrong(number, "expected UTF-8, found other bytes");
+                throw builder.wrong(number, "expected UTF-8, found other bytes");
             }
             String decoded = text.flip().toString();
             boolean marked = number == 1 && decoded.startsWith("\uFEFF");
             return new Line(number, marked ? decoded.substring(1) : decoded, ended);
-        }
-
-        HistoryException wrong(int line, String problem) {
-            return new HistoryException(file + ":" + line + ": " + problem, null);
         }
     }
 }

@@ -93,6 +93,7 @@ public record Judgement(Ruling ruling, String reason, List<Window> windows, Map<
 
         private final Map<String, Long> figures = new LinkedHashMap<>();
         private final List<Window> violations = new ArrayList<>();
+        private String unknown = "";
 
         /** @param figures the names of all figures but the number of operations, in order; they start at 0 */
         Findings(History history, String... figures) {
@@ -122,14 +123,24 @@ public record Judgement(Ruling ruling, String reason, List<Window> windows, Map<
             }
         }
 
+        /** Adds a violation, and counts it in a figure. */
+        void violation(String figure, Optional<String> key, String reason, List<Operation> operations) {
+            count(figure, 1);
+            violation(key, reason, operations);
+        }
+
+        /** Says why the history proves nothing, unless it has a violation. Replaces an earlier reason. */
+        void unknown(String reason) {
+            unknown = reason;
+        }
+
         /**
          * The judgement: a violation if there is one; otherwise unknown if there is a reason for that; otherwise ok.
          *
          * @param violation the reason if there is a violation
-         * @param unknown why the history proves nothing without a violation; empty if it does
          * @param ok the reason if all guarantees hold
          */
-        Judgement judgement(String violation, String unknown, String ok) {
+        Judgement judgement(String violation, String ok) {
             if (!violations.isEmpty()) {
                 return new Judgement(Ruling.VIOLATION, violation, violations, figures);
             }

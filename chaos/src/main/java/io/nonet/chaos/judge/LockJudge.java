@@ -35,54 +35,49 @@ record LockJudge(Duration allowed) implements Judge {
     @Override
     public Judgement judge(History history, Budget budget) {
         Findings findings = new Findings(history, HOLDS, OVERLAPS, LONGEST_OVERLAP, LONGEST_AFTER);
-        String unknown = "";
         OptionalLong end = history.operations().stream()
                 .flatMap(one -> Stream.of(one.invokedAt(), one.completedAt()))
                 .flatMapToLong(OptionalLong::stream)
                 .max();
         try {
-            for (Map.Entry<Optional<String>, List<Operation>> lock :
-                    history.byKey().entrySet()) {
-                List<Hold> holds = holds(lock.getValue(), end);
-                if (overlaps(lock.getKey(), holds, budget, findings)) {
-                    unknown = "two processes held a lock at the same time;"
-                            + " without timestamps it is unclear for how long";
-                }
-                fencingNumbers(lock.getKey(), lock.getValue(), holds, findings);
-            }
+            history.byKey().forEach((key, operations) -> {
+                List<Hold> holds = holds(operations, end);
+                findings.count(HOLDS, holds.size());
+                checkOverlaps(key, holds, budget, findings);
+                checkFencingNumbers(key, operations, holds, findings);
+            });
         } catch (Budget.Exhausted e) {
-            unknown = String.valueOf(e.getMessage());
+            findings.unknown(String.valueOf(e.getMessage()));
         }
-        if (unknown.isEmpty() && findings.figure(HOLDS) == 0) {
-            unknown = "no process ever held a lock, so the history proves nothing";
+        if (findings.figure(HOLDS) == 0) {
+            findings.unknown("no process ever held a lock, so the history proves nothing");
         }
         return findings.judgement(
-                "mutual exclusion was violated", unknown, "no two processes held a lock at the same time for too long");
+                "mutual exclusion was violated", "no two processes held a lock at the same time for too long");
     }
 
     /**
-     * Judges the holds of one lock; returns whether some overlap for an unknown time.
+     * Judges the holds of one lock.
      *
      * @throws Budget.Exhausted if too many overlap, for example because no process ever releases the lock
      */
-    private boolean overlaps(Optional<String> key, List<Hold> holds, Budget budget, Findings findings) {
-        boolean untimed = false;
-        findings.count(HOLDS, holds.size());
+    private void checkOverlaps(Optional<String> key, List<Hold> holds, Budget budget, Findings findings) {
         // Only holds that have not ended can overlap the next one.
         List<Hold> current = new ArrayList<>();
         for (Hold hold : holds) {
             current.removeIf(earlier -> earlier.to() <= hold.from());
             for (Hold earlier : current) {
                 budget.step(0);
-                untimed |= hold.from() < hold.to() && overlap(key, earlier, hold, findings);
+                if (hold.from() < hold.to()) {
+                    checkOverlap(key, earlier, hold, findings);
+                }
             }
             current.add(hold);
         }
-        return untimed;
     }
 
-    /** Judges two holds that overlap; returns whether their times are unknown. */
-    private boolean overlap(Optional<String> key, Hold earlier, Hold later, Findings findings) {
+    /** Judges two holds that overlap. */
+    private void checkOverlap(Optional<String> key, Hold earlier, Hold later, Findings findings) {
         findings.count(OVERLAPS, 1);
         // This counts even if the later hold was shorter, because the earlier holder did not notice that it had lost
         // the lock.
@@ -96,7 +91,10 @@ record LockJudge(Duration allowed) implements Judge {
                     .formatted(later.acquired().process(), earlier.acquired().process(), kept);
             findings.violation(key, words, List.of(earlier.acquired(), later.acquired()));
         }
-        return beyond.isEmpty();
+        if (beyond.isEmpty()) {
+            findings.unknown(
+                    "two processes held a lock at the same time; without timestamps it is unclear for how long");
+        }
     }
 
     private static OptionalLong between(OptionalLong from, OptionalLong to) {
@@ -141,7 +139,7 @@ record LockJudge(Duration allowed) implements Judge {
      * Checks that fencing numbers grow from one holder to the next. If two requests were concurrent, either may have the higher
      * number. A process that already holds the lock and requests it again may get the same number.
      */
-    private static void fencingNumbers(
+    private static void checkFencingNumbers(
             Optional<String> key, List<Operation> operations, List<Hold> holds, Findings findings) {
         Set<Operation> first = holds.stream().map(Hold::acquired).collect(toSet());
         List<Operation> byRequest = operations.stream()

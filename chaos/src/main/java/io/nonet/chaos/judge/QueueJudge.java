@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Checks that each unit of work was dequeued as often as its enqueue was acknowledged, and never more often than it may have been
@@ -31,35 +32,29 @@ record QueueJudge(boolean mayRepeat) implements Judge {
     @Override
     public Judgement judge(History history, Budget budget) {
         Findings findings = new Findings(history, ACKNOWLEDGED, NEVER, ONCE, MORE, UNEXPECTED, RECOVERED);
-        boolean uncertain = false;
-        for (Map.Entry<Optional<String>, List<Operation>> queue :
-                history.byKey().entrySet()) {
-            Collection<Unit> units = units(history.initial(queue.getKey()), queue.getValue());
-            units.forEach(unit -> checkDequeues(queue.getKey(), unit, findings));
+        history.byKey().forEach((key, operations) -> {
+            Collection<Unit> units = units(history.initial(key), operations);
+            units.forEach(unit -> checkDequeues(key, unit, findings));
             // Each dequeue without an answer may have removed a unit.
             long unanswered = (history.cutOff() ? 1 : 0)
-                    + queue.getValue().stream()
+                    + operations.stream()
                             .filter(one -> one.function().equals("dequeue") && one.outcome() == Outcome.INFO)
                             .count();
             long lost = units.stream().mapToLong(Unit::lost).sum();
             findings.count(NEVER, lost);
             if (lost > unanswered) {
-                units.forEach(unit -> reportLost(queue.getKey(), unit, findings));
-            } else {
-                uncertain |= lost > 0;
+                units.forEach(unit -> reportLost(key, unit, findings));
+            } else if (lost > 0) {
+                findings.unknown("units are missing, but a dequeue without an answer"
+                        + (history.cutOff() ? ", or the one that was cut off," : "")
+                        + " may have taken each of them");
             }
-        }
-        String unknown = "";
+        });
         if (findings.figure(ACKNOWLEDGED) == 0) {
-            unknown = "no unit was acknowledged, so the history proves nothing";
-        } else if (uncertain) {
-            unknown = "units are missing, but a dequeue without an answer"
-                    + (history.cutOff() ? ", or the one that was cut off," : "")
-                    + " may have taken each of them";
+            findings.unknown("no unit was acknowledged, so the history proves nothing");
         }
         return findings.judgement(
                 "units were lost, duplicated or unexpected",
-                unknown,
                 "every acknowledged unit was dequeued " + (mayRepeat ? "at least once" : "once"));
     }
 
@@ -88,9 +83,8 @@ record QueueJudge(boolean mayRepeat) implements Judge {
         boolean recovered = times > 0 && unit.acknowledged() == 0 && unit.possibleFrom().length > 0;
         findings.count(RECOVERED, recovered ? 1 : 0);
         if (times > 0 && explained == 0) {
-            findings.count(UNEXPECTED, 1);
             String why = unit.refused() ? "its enqueue was refused" : "it was not enqueued before";
-            findings.violation(key, "unit %s was dequeued, but %s".formatted(unit.value, why), unit.all());
+            findings.violation(UNEXPECTED, key, "unit %s was dequeued, but %s".formatted(unit.value, why), unit.all());
         } else if (explained < times) {
             findings.count(MORE, 1);
             if (!mayRepeat) {
@@ -164,9 +158,7 @@ record QueueJudge(boolean mayRepeat) implements Judge {
         }
 
         List<Operation> all() {
-            List<Operation> all = new ArrayList<>(enqueued);
-            all.addAll(dequeued);
-            return all;
+            return Stream.concat(enqueued.stream(), dequeued.stream()).toList();
         }
     }
 }

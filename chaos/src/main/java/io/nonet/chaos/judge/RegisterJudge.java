@@ -48,23 +48,18 @@ final class RegisterJudge implements Judge {
         findings.count("keys that are not linearizable", windows.size());
         findings.count("keys that could not be told", unknown.size());
         windows.forEach(window -> findings.violation(window.key(), window.reason(), window.operations()));
-        Judgement judgement = findings.judgement("not linearizable", reason(history, unknown), "linearizable");
+        if (!unknown.isEmpty()) {
+            Entry<Optional<String>, Budget.Exhausted> first =
+                    unknown.entrySet().iterator().next();
+            String key = first.getKey().map(name -> "key " + name + ": ").orElse("");
+            findings.unknown(key + first.getValue().getMessage());
+        } else if (history.operations().stream().noneMatch(Operation::ok)) {
+            findings.unknown("no operation was acknowledged, so the history proves nothing");
+        }
+        Judgement judgement = findings.judgement("not linearizable", "linearizable");
         return history.operations().stream().anyMatch(Operation::staleRead)
                 ? judgement.and(StaleReadJudge.judge(history))
                 : judgement;
-    }
-
-    /** Why it is unknown whether all keys are linearizable; empty if it is known. */
-    private static String reason(History history, Map<Optional<String>, Budget.Exhausted> unknown) {
-        if (!unknown.isEmpty()) {
-            Entry<Optional<String>, Budget.Exhausted> one =
-                    unknown.entrySet().iterator().next();
-            return one.getKey().map(name -> "key " + name + ": ").orElse("")
-                    + one.getValue().getMessage();
-        }
-        return history.operations().stream().anyMatch(Operation::ok)
-                ? ""
-                : "no operation was acknowledged, so the history proves nothing";
     }
 
     /**

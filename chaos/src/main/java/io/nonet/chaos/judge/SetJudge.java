@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Checks a set that only grows. Elements that were acknowledged, or were in an earlier read, must be in the last read. A read must
@@ -34,38 +34,37 @@ final class SetJudge implements Judge {
         Findings findings =
                 new Findings(history, "reads", "acknowledged", "lost", "unexpected", "duplicated", "late", "recovered");
         List<String> unread = new ArrayList<>();
-        AtomicLong unchecked = new AtomicLong();
-        history.byKey().forEach((key, operations) -> {
-            Map<Object, Element> elements = elements(history.initial(key), operations);
-            List<Operation> reads = operations.stream()
+        long unchecked = 0;
+        for (Map.Entry<Optional<String>, List<Operation>> set : history.byKey().entrySet()) {
+            Optional<String> key = set.getKey();
+            String ofKey = key.map(name -> " of " + name).orElse("");
+            List<Operation> reads = set.getValue().stream()
                     .filter(one -> one.ok() && !one.function().equals("add"))
                     .filter(one -> one.answered().isArray())
                     .sorted(Comparator.comparingLong(Operation::completed))
                     .toList();
-            findings.count("reads", reads.size());
-            checkReads(key, elements, reads, findings);
-            String ofKey = key.map(name -> " of " + name).orElse("");
             if (reads.isEmpty()) {
                 unread.add("no read" + ofKey + " was answered");
-                return;
+                continue;
             }
-            long after = checkLastRead(key, elements.values(), reads, findings);
-            unchecked.addAndGet(after);
-            if (after > 0
-                    && after
-                            == elements.values().stream()
-                                    .filter(Element::isAcknowledged)
-                                    .count()) {
+            Map<Object, Element> elements = elements(history.initial(key), set.getValue());
+            long acknowledged =
+                    elements.values().stream().filter(Element::isAcknowledged).count();
+            findings.count("reads", reads.size());
+            findings.count("acknowledged", acknowledged);
+            checkReads(key, elements, reads, findings);
+            long tooLate = checkLastRead(key, elements.values(), reads, findings);
+            unchecked += tooLate;
+            if (tooLate > 0 && tooLate == acknowledged) {
                 unread.add("no read" + ofKey + " began after an add was acknowledged");
             }
-        });
+        }
+        if (!unread.isEmpty()) {
+            findings.unknown(unread.get(0) + ", so the history proves nothing");
+        }
+        String note = unchecked == 0 ? "" : "; not checked: " + unchecked + " added after the last read began";
         return findings.judgement(
-                "a set does not contain exactly what was added",
-                unread.isEmpty() ? "" : unread.get(0) + ", so the history proves nothing",
-                "no element is lost, unexpected or duplicated"
-                        + (unchecked.get() == 0
-                                ? ""
-                                : "; not checked: " + unchecked + " added after the last read began"));
+                "a set does not contain exactly what was added", "no element is lost, unexpected or duplicated" + note);
     }
 
     private static Map<Object, Element> elements(JsonNode initial, List<Operation> operations) {
@@ -92,13 +91,13 @@ final class SetJudge implements Judge {
                 if (seen.add(equal)) {
                     element.addRead(read);
                 } else if (reported.add(List.of("twice", equal))) {
-                    findings.count("duplicated", 1);
-                    findings.violation(key, "element " + value + " is duplicated", element.attemptsAnd(read));
+                    findings.violation(
+                            "duplicated", key, "element " + value + " is duplicated", element.attemptsAnd(read));
                 }
                 if (element.possibleFrom > read.completed() && reported.add(equal)) {
-                    findings.count("unexpected", 1);
                     String why = element.refused() ? "its add was refused" : "it was not added before";
-                    findings.violation(key, "element " + value + " appeared, but " + why, element.attemptsAnd(read));
+                    String words = "element " + value + " appeared, but " + why;
+                    findings.violation("unexpected", key, words, element.attemptsAnd(read));
                 }
             }
         }
@@ -111,23 +110,21 @@ final class SetJudge implements Judge {
         Operation last =
                 reads.stream().max(Comparator.comparingLong(Operation::invoked)).orElseThrow();
         long[] starts = reads.stream().mapToLong(Operation::invoked).sorted().toArray();
+        long tooLate = 0;
         for (Element element : elements) {
             boolean seen = element.lastSeen != BEGINNING;
-            boolean acknowledged = element.isAcknowledged();
-            findings.count("acknowledged", acknowledged ? 1 : 0);
-            findings.count("recovered", seen && !acknowledged && !element.refused() ? 1 : 0);
-            if ((seen || element.acknowledgedBy < last.invoked()) && element.lastSeen < last.invoked()) {
-                findings.count("lost", 1);
+            boolean expected = seen || element.acknowledgedBy < last.invoked();
+            findings.count("recovered", seen && !element.isAcknowledged() && !element.refused() ? 1 : 0);
+            if (!expected) {
+                tooLate += element.isAcknowledged() ? 1 : 0;
+            } else if (element.lastSeen < last.invoked()) {
                 String words = "element " + element.value + " is lost: the last read does not contain it";
-                findings.violation(key, words, element.attemptsAnd(last));
-            } else {
-                findings.count("late", countAfter(starts, element.acknowledgedBy) > element.readsAfterwards ? 1 : 0);
+                findings.violation("lost", key, words, element.attemptsAnd(last));
+            } else if (countAfter(starts, element.acknowledgedBy) > element.readsAfterwards) {
+                findings.count("late", 1);
             }
         }
-        return elements.stream()
-                .filter(one ->
-                        one.isAcknowledged() && one.lastSeen == BEGINNING && one.acknowledgedBy >= last.invoked())
-                .count();
+        return tooLate;
     }
 
     /** The number of these sorted positions that are after another one. */
@@ -177,9 +174,7 @@ final class SetJudge implements Judge {
 
         /** The attempts and this operation, to show a violation. */
         List<Operation> attemptsAnd(Operation next) {
-            List<Operation> more = new ArrayList<>(attempts);
-            more.add(next);
-            return more;
+            return Stream.concat(attempts.stream(), Stream.of(next)).toList();
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -81,33 +81,35 @@ final class StaleReadJudge {
                 "older than the server said",
                 "that went back, by client",
                 "that went back, by agent");
-        for (Map.Entry<Optional<String>, List<Operation>> key : history.byKey().entrySet()) {
-            StaleReadJudge judge = new StaleReadJudge(history.initial(key.getKey()), key.getValue());
-            List<Operation> reads = key.getValue().stream()
+        history.byKey().forEach((key, operations) -> {
+            StaleReadJudge judge = new StaleReadJudge(history.initial(key), operations);
+            List<Operation> reads = operations.stream()
                     .filter(one -> one.ok() && one.staleRead())
                     .toList();
-            reads.forEach(read -> judge.judgeAge(key.getKey(), read, findings));
+            reads.forEach(read -> judge.judgeAge(read, findings));
             findings.count("that went back, by client", judge.wentBack(reads, Operation::process));
             findings.count("that went back, by agent", judge.wentBack(reads, read -> read.target()
                     .orElse("")));
-        }
-        return findings.judgement("stale reads violated their guarantees", "", "stale reads kept their guarantees");
+        });
+        return findings.judgement("stale reads violated their guarantees", "stale reads kept their guarantees");
     }
 
-    private void judgeAge(Optional<String> key, Operation read, Findings findings) {
+    private void judgeAge(Operation read, Findings findings) {
         findings.count("stale reads", 1);
-        if (sources(read).lowerKey(read.completed()) == null) {
-            findings.violation(key, "it read a value that was not written before", List.of(read));
+        Map.Entry<Long, Long> source = sources(read).lowerEntry(read.completed());
+        if (source == null) {
+            findings.violation(read.key(), "it read a value that was not written before", List.of(read));
             return;
         }
-        Optional<Operation> replaced = replacedBefore(read);
-        if (replaced.isEmpty()) {
+        // The first acknowledged write that certainly replaced the value that the read returned.
+        Map.Entry<Long, Operation> replacing = firstAnswered.higherEntry(source.getValue());
+        if (replacing == null || !replacing.getValue().before(read)) {
             return;
         }
+        OptionalLong replacedAt = replacing.getValue().completedAt();
         findings.count("that were old", 1);
-        if (read.invokedAt().isPresent() && replaced.get().completedAt().isPresent()) {
-            long age =
-                    read.invokedAt().getAsLong() - replaced.get().completedAt().getAsLong();
+        if (read.invokedAt().isPresent() && replacedAt.isPresent()) {
+            long age = read.invokedAt().getAsLong() - replacedAt.getAsLong();
             findings.measure("oldest, ns", age);
             boolean older = read.freshness()
                     .filter(freshness -> freshness.knownLeader().orElse(false))
@@ -165,16 +167,5 @@ final class StaleReadJudge {
             last = Math.max(last, one.getValue());
             one.setValue(last);
         }
-    }
-
-    /**
-     * The first acknowledged write that certainly replaced the value that a read returned. Empty if none was acknowledged
-     * before the read began.
-     */
-    private Optional<Operation> replacedBefore(Operation read) {
-        return Optional.ofNullable(sources(read).lowerEntry(read.completed()))
-                .map(write -> firstAnswered.higherEntry(write.getValue()))
-                .map(Map.Entry::getValue)
-                .filter(write -> write.before(read));
     }
 }

@@ -107,9 +107,7 @@ final class Visited {
         }
         int at = pooled + 1;
         pool[pooled] = head;
-        for (int kind = 0; kind < kinds; kind++) {
-            pool[at + kind] = configuration.used[kind];
-        }
+        System.arraycopy(configuration.used, 0, pool, at, kinds);
         pooled += kinds + 1;
         return at;
     }

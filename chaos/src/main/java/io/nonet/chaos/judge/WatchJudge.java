@@ -36,23 +36,11 @@ final class WatchJudge implements Judge {
     @Override
     public Judgement judge(History history, Budget budget) {
         Findings findings = new Findings(history, "watches", "acknowledged", "went back", "missed", "unexpected");
-        boolean uncertain = false;
-        for (Map.Entry<Optional<String>, List<Operation>> key : history.byKey().entrySet()) {
-            uncertain |= new WatchedKey(key.getKey(), history.initial(key.getKey()), key.getValue(), findings)
-                    .judge(history.cutOff());
-        }
-        String unknown = "";
+        history.byKey().forEach((key, operations) -> new WatchedKey(history, key, operations, findings).judge());
         if (findings.figure("watches") == 0) {
-            unknown = "no watch was answered, so the history proves nothing";
-        } else if (uncertain) {
-            unknown = "a watcher did not see a write, but "
-                    + (history.cutOff()
-                            ? "the record is cut off, and the missing part"
-                            : "its last watch has no answer, which")
-                    + " may have reported it";
+            findings.unknown("no watch was answered, so the history proves nothing");
         }
-        return findings.judgement(
-                "a watch went back or missed a change", unknown, "no watch went back or missed a change");
+        return findings.judgement("a watch went back or missed a change", "no watch went back or missed a change");
     }
 
     /** One key, with its writes and watches. */
@@ -60,15 +48,17 @@ final class WatchJudge implements Judge {
         private final Optional<String> key;
         private final Findings findings;
         private final Object initial;
+        private final boolean cutOff;
         /** By {@link EqualValue} of their values, each of which is written only once. */
         private final Map<Object, Operation> writes = new LinkedHashMap<>();
 
         private final Map<String, List<Operation>> watchesByProcess;
 
-        WatchedKey(Optional<String> key, JsonNode initial, List<Operation> operations, Findings findings) {
+        WatchedKey(History history, Optional<String> key, List<Operation> operations, Findings findings) {
             this.key = key;
             this.findings = findings;
-            this.initial = EqualValue.of(initial);
+            this.initial = EqualValue.of(history.initial(key));
+            this.cutOff = history.cutOff();
             operations.stream()
                     .filter(one -> one.function().equals("write"))
                     .forEach(one -> writes.put(EqualValue.of(one.asked()), one));
@@ -77,12 +67,10 @@ final class WatchJudge implements Judge {
                     .collect(Collectors.groupingBy(Operation::process, LinkedHashMap::new, Collectors.toList()));
         }
 
-        /** Returns whether it is uncertain that a watcher has seen all writes. */
-        boolean judge(boolean cutOff) {
+        void judge() {
             List<Operation> acknowledged =
                     writes.values().stream().filter(Operation::ok).toList();
             findings.count("acknowledged", acknowledged.size());
-            boolean uncertain = false;
             for (List<Operation> watches : watchesByProcess.values()) {
                 List<Operation> answered =
                         watches.stream().filter(WatchedKey::isAnswered).toList();
@@ -90,9 +78,8 @@ final class WatchJudge implements Judge {
                 checkOrder(answered);
                 answered.forEach(this::checkValue);
                 boolean mayHaveSeenMore = cutOff || !isAnswered(watches.get(watches.size() - 1));
-                uncertain |= checkMissed(acknowledged, watches.get(0).process(), answered, mayHaveSeenMore);
+                checkMissed(acknowledged, watches.get(0).process(), answered, mayHaveSeenMore);
             }
-            return uncertain;
         }
 
         private static boolean isAnswered(Operation watch) {
@@ -109,11 +96,10 @@ final class WatchJudge implements Judge {
                 String words = "process %s waited on index %s, but the answer has index %d"
                         .formatted(watch.process(), watch.asked(), index(watch));
                 if (index(watch) < asked) {
-                    findings.count("went back", 1);
-                    findings.violation(key, words, List.of(watch));
+                    findings.violation("went back", key, words, List.of(watch));
                 } else if (before != null && index(watch) < index(before)) {
-                    findings.count("went back", 1);
-                    findings.violation(key, words + ", below the earlier " + index(before), List.of(before, watch));
+                    words += ", below the earlier " + index(before);
+                    findings.violation("went back", key, words, List.of(before, watch));
                 }
                 before = watch;
             }
@@ -126,35 +112,33 @@ final class WatchJudge implements Judge {
                     ? "it was not written before"
                     : source.outcome() == Outcome.FAIL ? "its write was refused" : "";
             if (!value.equals(initial) && !problem.isEmpty()) {
-                findings.count("unexpected", 1);
                 String words = "process " + watch.process() + " got the value " + value(watch) + ", but " + problem;
-                findings.violation(key, words, List.of(watch));
+                findings.violation("unexpected", key, words, List.of(watch));
             }
         }
 
-        /** Returns whether it is uncertain that this process has seen all writes. */
-        private boolean checkMissed(
+        /** Checks that this process has seen all writes. */
+        private void checkMissed(
                 List<Operation> acknowledged, String process, List<Operation> watches, boolean mayHaveSeenMore) {
             Map<Long, Operation> olderAnswers = olderAnswers(acknowledged, watches);
             long newest = watches.stream().mapToLong(this::writtenBy).max().orElse(Long.MIN_VALUE);
-            boolean uncertain = false;
             for (Operation write : acknowledged) {
                 Operation answer = olderAnswers.get(write.invoked());
                 if (answer != null) {
-                    findings.count("missed", 1);
                     String why = "the write of %s was acknowledged, but process %s got an older value afterwards: %s"
                             .formatted(write.asked(), process, value(answer));
-                    findings.violation(key, why, List.of(write, answer));
+                    findings.violation("missed", key, why, List.of(write, answer));
                 } else if (newest < write.invoked() && !mayHaveSeenMore) {
-                    findings.count("missed", 1);
                     String why = "the write of %s was acknowledged, but watching process %s never saw it or a later one"
                             .formatted(write.asked(), process);
-                    findings.violation(key, why, List.of(write));
-                } else {
-                    uncertain |= newest < write.invoked();
+                    findings.violation("missed", key, why, List.of(write));
+                } else if (newest < write.invoked()) {
+                    String rest = cutOff
+                            ? "the record is cut off, and the missing part"
+                            : "its last watch has no answer, which";
+                    findings.unknown("a watcher did not see a write, but " + rest + " may have reported it");
                 }
             }
-            return uncertain;
         }
 
         /** For each write, by the position of its request, the first later watch whose answer has an older value. */

@@ -176,6 +176,31 @@ public final class LinkControl {
                 .toList();
     }
 
+    /**
+     * Whether a Toxiproxy that enforces a fault no longer does, as after its restart. Unlike {@link #adrift} it runs no command, so it takes
+     * only milliseconds if they answer. Skips those that do not.
+     *
+     * @param with all faults, by id
+     * @param without the same, without the fault in question
+     */
+    public boolean hasLostToxics(Map<String, LinkFault> with, Map<String, LinkFault> without) {
+        Map<NodeSpec, NodeState> others = desired(without);
+        List<Map.Entry<NodeSpec, NodeState>> enforcing = desired(with).entrySet().stream()
+                .filter(node -> !node.getValue()
+                        .proxies()
+                        .equals(requireNonNull(others.get(node.getKey())).proxies()))
+                .toList();
+        return Parallel.map(enforcing, node -> {
+                    try {
+                        return new Toxiproxy(cluster.machine(node.getKey()))
+                                .isConverged(node.getValue().proxies());
+                    } catch (LinkException e) {
+                        return true;
+                    }
+                })
+                .contains(false);
+    }
+
     /** Also true if the machine is down. Does not compare the contents of rules and delays. */
     private static boolean hasState(Machine machine, NodeState state) {
         try {

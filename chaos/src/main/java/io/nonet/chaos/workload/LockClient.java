@@ -160,9 +160,7 @@ final class LockClient implements Runnable {
 
     private void release(Held lock, String id) {
         held = Optional.empty();
-        CallResult result = recorder.record(
-                "release", lock.key(), () -> CallResult.ofWrite("null", () -> locks.release(lock.key(), id)));
-        if (result.outcome() != Outcome.OK) {
+        if (!recorder.writeIf("release", lock.key(), "null", () -> locks.release(lock.key(), id))) {
             abandon(id);
         }
     }

@@ -58,7 +58,7 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
         AtomicInteger dispatched = new AtomicInteger();
         return () -> {
             String unit = server.name() + "-" + dispatched.incrementAndGet();
-            recorder.record("enqueue", key, "\"" + unit + "\"", () -> nomad.jobs()
+            recorder.write("enqueue", key, "\"" + unit + "\"", () -> nomad.jobs()
                     .dispatch(job, new byte[0], Map.of("unit", unit, "marks", marks)));
         };
     }

@@ -23,21 +23,36 @@ record Recorder(String client, String agent, Timeline timeline) {
         return timeline.nanos();
     }
 
-    /** Makes a call, and records it when it has ended. */
-    CallResult record(String operation, String key, Supplier<CallResult> call) {
+    /** Makes a call, and records it when it has ended; returns whether it was acknowledged. */
+    boolean record(String operation, String key, Supplier<CallResult> call) {
         long start = timeline.nanos();
         CallResult result = call.get();
         record(operation, key, result, start, timeline.nanos());
-        return result;
+        return result.outcome() == Outcome.OK;
     }
 
-    /** Makes and records a call that is either acknowledged or throws a {@link ClientException}. */
-    void record(String operation, String key, String value, Runnable call) {
-        BooleanSupplier accepted = () -> {
+    /** Makes and records a write that is either acknowledged or throws a {@link ClientException}. */
+    void write(String operation, String key, String value, Runnable call) {
+        writeIf(operation, key, value, () -> {
             call.run();
             return true;
-        };
-        record(operation, key, () -> CallResult.ofWrite(value, accepted));
+        });
+    }
+
+    /** Makes and records a write that the cluster may refuse; returns whether it was acknowledged. */
+    boolean writeIf(String operation, String key, String value, BooleanSupplier call) {
+        return record(operation, key, () -> CallResult.ofWrite(value, call));
+    }
+
+    /** Makes and records a read; returns whether it was answered. If not, it is recorded with this value and freshness. */
+    boolean read(String operation, String key, String value, Optional<Freshness> freshness, Supplier<CallResult> call) {
+        return record(operation, key, () -> {
+            try {
+                return call.get();
+            } catch (ClientException e) {
+                return new CallResult(Outcome.INFO, value, Optional.of(e.inOneWord()), freshness);
+            }
+        });
     }
 
     /** Records a finished call. */
@@ -68,15 +83,6 @@ record Recorder(String client, String agent, Timeline timeline) {
 
         static CallResult read(String value, Freshness freshness) {
             return new CallResult(Outcome.OK, value, Optional.empty(), Optional.of(freshness));
-        }
-
-        /** Makes a read. Without an answer, its result has this value and freshness. */
-        static CallResult ofRead(String value, Optional<Freshness> freshness, Supplier<CallResult> call) {
-            try {
-                return call.get();
-            } catch (ClientException e) {
-                return new CallResult(Outcome.INFO, value, Optional.of(e.inOneWord()), freshness);
-            }
         }
 
         /** A write that certainly had no effect. */

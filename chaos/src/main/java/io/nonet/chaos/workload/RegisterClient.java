@@ -1,7 +1,6 @@
 package io.nonet.chaos.workload;
 
 import io.nonet.chaos.workload.Recorder.CallResult;
-import io.nonet.chaos.workload.Registers.ConsulRegisters;
 import io.nonet.chaos.workload.Registers.Entry;
 import io.nonet.chaos.workload.Registers.VariableRegisters;
 import io.nonet.client.consul.Consistency;
@@ -65,7 +64,7 @@ final class RegisterClient implements Runnable {
                 keys.put(prefix(context.prefix(), mode) + key, mode);
             }
         }
-        Registers registers = new ConsulRegisters(context.consul(agent));
+        Registers registers = context.registers(agent);
         return new RegisterClient(context.recorder(name, agent), registers, keys, context.newRandom(), readsOnly);
     }
 
@@ -94,24 +93,22 @@ final class RegisterClient implements Runnable {
         String key = names.get(random.nextInt(names.size()));
         int kind = random.nextInt(10);
         if (readsOnly || kind < 6) {
-            recorder.record("read", key, () -> read(key));
+            read(key);
             return;
         }
         String value = "\"" + recorder.agent() + "-" + ++written + "\"";
         Entry before = seen.get(key);
         if (kind < 9 || before == null) {
-            recorder.record("write", key, value, () -> registers.write(key, value));
+            recorder.write("write", key, value, () -> registers.write(key, value));
         } else {
             String pair = "[" + before.value() + "," + value + "]";
-            long index = before.index();
-            recorder.record(
-                    "cas", key, () -> CallResult.ofWrite(pair, () -> registers.compareAndSet(key, value, index)));
+            recorder.writeIf("cas", key, pair, () -> registers.compareAndSet(key, value, before.index()));
         }
     }
 
-    private CallResult read(String key) {
+    private void read(String key) {
         Consistency mode = keys.getOrDefault(key, Consistency.DEFAULT);
-        return CallResult.ofRead("null", Optional.of(Registers.ofMode(mode)), () -> {
+        recorder.read("read", key, "null", Optional.of(Registers.ofMode(mode)), () -> {
             Entry entry = registers.read(key, mode);
             seen.put(key, entry);
             return CallResult.read(entry.value(), entry.freshness());

@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.chaos.workload.Recorder.CallResult;
-import io.nonet.chaos.workload.Registers.ConsulRegisters;
 import io.nonet.chaos.workload.Registers.Entry;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
-import io.nonet.observe.Outcome;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -46,8 +44,7 @@ record SetClient(Recorder recorder, Registers registers, SetKeys keys, Random ra
     }
 
     private static SetClient of(WorkloadContext context, NodeSpec agent, String name, SetKeys keys) {
-        return new SetClient(
-                context.recorder(name, agent), new ConsulRegisters(context.consul(agent)), keys, context.newRandom());
+        return new SetClient(context.recorder(name, agent), context.registers(agent), keys, context.newRandom());
     }
 
     @Override
@@ -72,14 +69,10 @@ record SetClient(Recorder recorder, Registers registers, SetKeys keys, Random ra
 
     /** Reads a set in the mode {@code consistent}; returns whether there was an answer. */
     boolean read(String key) {
-        CallResult result = recorder.record(
-                "read",
-                key,
-                () -> CallResult.ofRead("null", Optional.empty(), () -> {
-                    Entry found = registers.read(key, Consistency.CONSISTENT);
-                    return CallResult.read(elements(found).toString(), found.freshness());
-                }));
-        return result.outcome() == Outcome.OK;
+        return recorder.read("read", key, "null", Optional.empty(), () -> {
+            Entry found = registers.read(key, Consistency.CONSISTENT);
+            return CallResult.read(elements(found).toString(), found.freshness());
+        });
     }
 
     private CallResult add(String key, long element) {

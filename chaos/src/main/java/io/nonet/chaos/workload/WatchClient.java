@@ -1,16 +1,14 @@
 package io.nonet.chaos.workload;
 
 import io.nonet.chaos.workload.Recorder.CallResult;
-import io.nonet.chaos.workload.Registers.ConsulRegisters;
 import io.nonet.chaos.workload.Registers.Entry;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.BlockingQuery;
-import io.nonet.observe.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -28,13 +26,13 @@ final class WatchClient implements Runnable {
 
     private final Recorder recorder;
     private final String key;
-    private final Function<BlockingQuery, Entry> watch;
+    private final BiFunction<String, BlockingQuery, Entry> watch;
     private BlockingQuery query = BlockingQuery.starting(MAX_WAIT);
     /** When the last answered request was sent. */
     private volatile long lastAnswered = -1;
 
-    /** @param watch makes a blocking query; throws a {@link ClientException} if there is no answer */
-    WatchClient(Recorder recorder, String key, Function<BlockingQuery, Entry> watch) {
+    /** @param watch makes a blocking query for a key; throws a {@link ClientException} if there is no answer */
+    WatchClient(Recorder recorder, String key, BiFunction<String, BlockingQuery, Entry> watch) {
         this.recorder = recorder;
         this.key = key;
         this.watch = watch;
@@ -44,15 +42,10 @@ final class WatchClient implements Runnable {
     static WorkloadClients all(WorkloadContext context) {
         String key = context.prefix() + "watched";
         List<Runnable> writers = context.agentsInClientMode().stream()
-                .map(agent ->
-                        writer(context.recorder("writer", agent), new ConsulRegisters(context.consul(agent)), key))
+                .map(agent -> writer(context.recorder("writer", agent), context.registers(agent), key))
                 .toList();
         List<WatchClient> watchers = context.consulAgents().stream()
-                .map(agent -> {
-                    ConsulRegisters registers = new ConsulRegisters(context.consul(agent));
-                    return new WatchClient(
-                            context.recorder("watcher", agent), key, query -> registers.await(key, query));
-                })
+                .map(agent -> new WatchClient(context.recorder("watcher", agent), key, context.registers(agent)::await))
                 .toList();
         // They continue after the writers, until they have seen the last write.
         RepeatedWork watching = RepeatedWork.start(WorkloadClients.PAUSE, List.copyOf(watchers));
@@ -81,7 +74,7 @@ final class WatchClient implements Runnable {
         AtomicInteger written = new AtomicInteger();
         return () -> {
             String value = "\"" + recorder.agent() + "-" + written.incrementAndGet() + "\"";
-            recorder.record("write", key, value, () -> registers.write(key, value));
+            recorder.write("write", key, value, () -> registers.write(key, value));
         };
     }
 
@@ -90,13 +83,11 @@ final class WatchClient implements Runnable {
         long start = recorder.nanos();
         String waited = "[" + query.index() + ",";
         Supplier<CallResult> call = () -> {
-            Entry entry = watch.apply(query);
+            Entry entry = watch.apply(key, query);
             query = query.after(entry.index());
             return CallResult.read(waited + entry.index() + "," + entry.value() + "]", entry.freshness());
         };
-        CallResult result =
-                recorder.record("watch", key, () -> CallResult.ofRead(waited + "null,null]", Optional.empty(), call));
-        if (result.outcome() == Outcome.OK) {
+        if (recorder.read("watch", key, waited + "null,null]", Optional.empty(), call)) {
             lastAnswered = start;
         }
     }

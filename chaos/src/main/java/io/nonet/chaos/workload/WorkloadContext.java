@@ -1,5 +1,6 @@
 package io.nonet.chaos.workload;
 
+import io.nonet.chaos.workload.Registers.ConsulRegisters;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
@@ -43,6 +44,10 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
 
     ConsulClient consul(NodeSpec agent) {
         return cluster.consul(agent).withCallTimeout(CALL_TIMEOUT);
+    }
+
+    ConsulRegisters registers(NodeSpec agent) {
+        return new ConsulRegisters(consul(agent));
     }
 
     NomadClient nomad(NodeSpec agent) {

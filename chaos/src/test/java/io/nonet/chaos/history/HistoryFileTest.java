@@ -328,11 +328,12 @@ class HistoryFileTest {
 
     private static History parse(Model model, String... lines) {
         byte[] bytes = String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
-        return HistoryFile.read("h", bytes, HistoryBuilder.MAX_OPERATIONS).history(Optional.of(model));
+        return new HistoryFile(bytes, new HistoryBuilder("h", HistoryBuilder.MAX_OPERATIONS))
+                .history(Optional.of(model));
     }
 
     private static History parse(byte[] bytes) {
-        return HistoryFile.read("h", bytes, HistoryBuilder.MAX_OPERATIONS).history(Optional.empty());
+        return new HistoryFile(bytes, new HistoryBuilder("h", HistoryBuilder.MAX_OPERATIONS)).history(Optional.empty());
     }
 
     static List<String> sample() {

@@ -28,7 +28,7 @@ class JudgementTest {
             findings.count("bad", 1);
             findings.violation(Optional.empty(), "it is bad", List.of());
         }
-        Judgement judgement = findings.judgement("bad", "", "good");
+        Judgement judgement = findings.judgement("bad", "good");
         assertThat(judgement.windows()).hasSize(100_000);
         assertThat(judgement.figures()).containsEntry("bad", 100_001L);
     }

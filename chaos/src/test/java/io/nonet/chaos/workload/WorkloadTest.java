@@ -163,8 +163,8 @@ class WorkloadTest {
 
     private static Judgement watches(TestingStore store, boolean oneStops) {
         Runnable writer = WatchClient.writer(store.recorder("writer"), store, "p/k");
-        Runnable one = new WatchClient(store.recorder("one"), "p/k", query -> store.await("p/k", query));
-        Runnable other = new WatchClient(store.recorder("other"), "p/k", query -> store.await("p/k", query));
+        Runnable one = new WatchClient(store.recorder("one"), "p/k", store::await);
+        Runnable other = new WatchClient(store.recorder("other"), "p/k", store::await);
         turns(store, List.of(writer, one, other));
         writer.run();
         one.run();

@@ -5,6 +5,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.MachineFault;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
@@ -12,6 +13,7 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.topology.Agent;
@@ -62,7 +64,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     /**
      * Connects to a cluster. On Docker its containers are found by their labels. Its certificates are in {@code .nonet/<cluster>}.
      *
-     * @throws io.nonet.cluster.EnvironmentUnusableException if there is none, or if it is incomplete
+     * @throws EnvironmentUnusableException if there is none, or if it is incomplete
      */
     public static FaultyCluster find(CliContext context, String name) {
         Cluster cluster = context.attach(name);
@@ -73,6 +75,20 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             }
         });
         return new FaultyCluster(context, cluster, Chaos.on(cluster));
+    }
+
+    /**
+     * Checks that a cluster has no faults before a test: they would be blamed on what is tested.
+     *
+     * @throws EnvironmentUnusableException if it has some
+     */
+    public static void requireNoFaults(Cluster cluster) {
+        List<String> active = cluster.directory().activeFaults();
+        if (!active.isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + cluster.name() + " already has active faults: " + String.join(", ", active) + ".",
+                    "Heal them: ./nonet heal" + ClusterCommand.nameOption(cluster.name()) + ".");
+        }
     }
 
     /**
@@ -119,6 +135,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             Injection injection = injectInStep(fault, injected, handler);
             Runnable heal = () -> {
                 handler.blockIfEnding();
+                requireStillRunning(injection);
                 heal(injection);
                 sayRestarted(addresses);
             };
@@ -136,6 +153,20 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             }
             heal.run();
             awaitReady(injection.id() + "  ");
+        }
+    }
+
+    /** Another command may have stopped or removed the cluster during a fault. Then no machine is up, and not only because of faults. */
+    private void requireStillRunning(Injection injection) {
+        int all = cluster.machines().size();
+        long powerCuts = chaos.active().stream()
+                .filter(active -> active.fault() instanceof MachineFault)
+                .count();
+        if (powerCuts < all && cluster.machinesOff().size() == all) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + cluster.name() + " was stopped or removed during fault " + injection.id() + ".",
+                    "If it was stopped, ./nonet start" + ClusterCommand.nameOption(cluster.name())
+                            + " heals all faults.");
         }
     }
 
@@ -170,7 +201,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         return new InterruptHandler(handler -> {
             handler.awaitStep();
             Injection injection = injected.get();
-            if (injection == null) {
+            if (injection == null || !injection.isActive()) {
                 return;
             }
             say("nonet: interrupted; healing " + injection.id() + " ...");
@@ -227,6 +258,11 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
 
     /** Heals a fault, and proves that its targets work again. */
     void heal(Injection injection) {
+        if (!injection.isActive()) {
+            // Its targets need not work: they may have a new fault.
+            print(injection.id() + "  healed earlier, by another command");
+            return;
+        }
         injection.heal();
         print(injection.id() + "  healed: " + injection.awaitHealed());
     }

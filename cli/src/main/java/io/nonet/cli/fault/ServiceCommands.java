@@ -18,6 +18,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -135,12 +136,19 @@ public final class ServiceCommands {
             if (!own.contains(label)) {
                 throw new TopologyException("service of " + target.name(), String.join(", ", own), label);
             }
-            List<ActiveFault> pauses = cluster.chaos().active().stream()
-                    .filter(fault -> fault.fault().equals(pause))
-                    .toList();
+            List<ActiveFault> active = cluster.chaos().active();
+            List<ActiveFault> pauses =
+                    active.stream().filter(fault -> fault.fault().equals(pause)).toList();
+            Optional<ActiveFault> starvation = active.stream()
+                    .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
+                            && starved.targets().equals(pause.targets()))
+                    .findFirst();
             ServiceControl services = cluster.cluster().machine(target).services();
             if (!pauses.isEmpty()) {
                 pauses.forEach(fault -> cluster.chaos().injection(fault.id()).ifPresent(cluster::heal));
+            } else if (starvation.isPresent()) {
+                terminal.say(target.name() + "/" + label + " is not paused, but starved; heal "
+                        + starvation.get().id() + ".");
             } else if (services.isPaused(pause.service())) {
                 // Somebody paused it by hand, or a test did whose record of faults is gone.
                 services.resume(pause.service());

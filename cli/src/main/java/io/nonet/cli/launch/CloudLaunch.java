@@ -1,6 +1,7 @@
 package io.nonet.cli.launch;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
@@ -36,12 +37,15 @@ import picocli.CommandLine.Option;
  * The options of {@code nonet up} for a launch on DigitalOcean, and its preparation: shows what it costs, and creates nothing before the
  * user has accepted the price.
  */
-final class CloudLaunch extends ProviderOption {
+final class CloudLaunch extends CommandOptions {
+    /** The names of these options. */
+    static final List<String> OPTIONS = List.of("--region", "--size", "--max-cost", "--dry-run", "--yes", "--operator");
+
     /** Shorter than on Docker, since droplets cost money every hour. */
     static final Duration DEFAULT_LIFETIME = Duration.ofHours(4);
 
     /** Launching and setting up droplets can take this long. */
-    static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(10);
+    private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(10);
 
     /** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
     private static final int MOST_DIGITS = 9;
@@ -71,30 +75,11 @@ final class CloudLaunch extends ProviderOption {
     private boolean yes;
 
     @Option(
-            names = "--binaries",
-            paramLabel = "DIR",
-            description = "A folder with your own consul program, nomad program or both, built for Linux. On"
-                    + " DigitalOcean use download (each droplet downloads the official releases and checks their"
-                    + " checksums) or upload (the programs of this computer's machine image). Default there:"
-                    + " download.")
-    private @Nullable String binaries;
-
-    @Option(
             names = "--operator",
             paramLabel = "ADDRESS",
             description = "On DigitalOcean: the only IP address that may connect to the droplets. Default: this"
                     + " computer's, according to checkip.amazonaws.com.")
     private @Nullable String operator;
-
-    /** Whether droplets get their programs from this computer's machine image, rather than from the release sites. */
-    private boolean isUpload() {
-        return "upload".equalsIgnoreCase(binaries);
-    }
-
-    /** The folder with the user's own programs for a cluster on Docker; empty if there is none. */
-    Optional<String> ownPrograms() {
-        return Optional.ofNullable(binaries).filter(given -> !isUpload() && !"download".equalsIgnoreCase(given));
-    }
 
     /** The address in {@code --operator}. */
     private Optional<OperatorAddress> operator() {
@@ -105,19 +90,16 @@ final class CloudLaunch extends ProviderOption {
         }
     }
 
-    /** Checks that the options fit the provider. */
-    void check() {
-        requireCloudFor("--region", "--size", "--max-cost", "--dry-run", "--yes", "--operator");
-        if (isCloud() && ownPrograms().isPresent()) {
-            throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
+    /**
+     * Returns the price. Creates nothing.
+     *
+     * @param upload whether droplets get their programs from this computer's machine image, rather than from the release sites
+     * @throws EnvironmentUnusableException if the launch is not possible
+     */
+    Quote quote(CliContext context, Topology topology, Duration lifetime, boolean upload) {
+        if (lifetime.compareTo(SHORTEST_LIFETIME) < 0) {
+            throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
         }
-        if (ownPrograms().isEmpty()) {
-            requireCloudFor("--binaries");
-        }
-    }
-
-    /** Returns the price. Throws an {@link EnvironmentUnusableException} if the launch is not possible. Creates nothing. */
-    Quote quote(CliContext context, Topology topology, Duration lifetime) {
         if (region == null) {
             throw wrong("--region: expected with --on digitalocean, such as --region sgp1");
         }
@@ -131,7 +113,7 @@ final class CloudLaunch extends ProviderOption {
         RunId run = new RunId(topology.name(), started, tail);
         LaunchPlan plan =
                 new LaunchPlan(run, started.plus(lifetime), topology, region, sizes(), Optional.ofNullable(mostCost));
-        if (isUpload()) {
+        if (upload) {
             requireAmd64(context.engine().get().imageArchitecture(topology.versions()));
         }
         return context.droplets().account().check(plan);
@@ -198,7 +180,7 @@ final class CloudLaunch extends ProviderOption {
      *
      * @throws EnvironmentUnusableException if the user does not accept, or accepts too late
      */
-    Launch accept(CliContext context, Quote quote, Duration limit, Keep keep, String command) {
+    Launch accept(CliContext context, Quote quote, boolean upload, Duration limit, Keep keep, String command) {
         DigitalOcean account = context.droplets().account();
         context.terminal().say(price(quote));
         Quote accepted = yes ? quote : confirm(context, quote);
@@ -210,8 +192,8 @@ final class CloudLaunch extends ProviderOption {
                     "Launch again, with --yes or a longer --ttl.");
         }
         OperatorAddress operator = operator().orElseGet(OperatorAddress::ofThisComputer);
-        DropletProvisioner droplets =
-                DropletProvisioner.launching(account, context.workingDirectory(), accepted, operator, setUp(context));
+        DropletProvisioner droplets = DropletProvisioner.launching(
+                account, context.workingDirectory(), accepted, operator, setUp(context, upload));
         Map<String, String> images = Map.of("digitalocean", accepted.image());
         return new Launch(context, droplets, images, quote.plan().topology(), left, limit, keep, command);
     }
@@ -244,8 +226,8 @@ final class CloudLaunch extends ProviderOption {
     }
 
     /** How droplets get their programs: from the release sites, or from this computer's machine image. */
-    private MachineSetUp setUp(CliContext context) {
-        if (!isUpload()) {
+    private static MachineSetUp setUp(CliContext context, boolean upload) {
+        if (!upload) {
             return new MachineSetUp(DownloadedPrograms.from(context.environment()));
         }
         return new MachineSetUp(new UploadedPrograms(

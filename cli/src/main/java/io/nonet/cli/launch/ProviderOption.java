@@ -4,7 +4,7 @@ import io.nonet.cli.command.CliCommand.CommandOptions;
 import picocli.CommandLine.Option;
 
 /** The option {@code --on}, which chooses the provider. */
-class ProviderOption extends CommandOptions {
+final class ProviderOption extends CommandOptions {
     private enum Provider {
         DOCKER,
         DIGITALOCEAN
@@ -18,16 +18,14 @@ class ProviderOption extends CommandOptions {
     private Provider provider = Provider.DOCKER;
 
     /** Whether the user chose DigitalOcean rather than Docker. */
-    final boolean isCloud() {
+    boolean isCloud() {
         return provider == Provider.DIGITALOCEAN;
     }
 
-    /** Checks that these options were not given for Docker. */
-    final void requireCloudFor(String... options) {
-        for (String option : options) {
-            if (!isCloud() && isGiven(option)) {
-                throw wrong(option + ": expected with --on digitalocean only");
-            }
+    /** Checks that an option was not given for Docker. */
+    void requireCloudFor(String option) {
+        if (!isCloud() && isGiven(option)) {
+            throw wrong(option + ": expected with --on digitalocean only");
         }
     }
 }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,6 +108,18 @@ public final class UpCommand extends CliCommand {
     @Mixin
     private final VersionOptions versions = new VersionOptions();
 
+    @Option(
+            names = "--binaries",
+            paramLabel = "DIR",
+            description = "A folder with your own consul program, nomad program or both, built for Linux. On"
+                    + " DigitalOcean use download (each droplet downloads the official releases and checks their"
+                    + " checksums) or upload (the programs of this computer's machine image). Default there:"
+                    + " download.")
+    private @Nullable String binaries;
+
+    @Mixin
+    private final ProviderOption provider = new ProviderOption();
+
     @Mixin
     private final CloudLaunch cloud = new CloudLaunch();
 
@@ -114,11 +127,11 @@ public final class UpCommand extends CliCommand {
     public Integer call() {
         require("--ttl", lifetime, LONGEST_LIFETIME);
         require("--wait", limit, LONGEST_WAIT);
-        cloud.check();
-        versions.useOwnPrograms(cloud.ownPrograms(), context);
+        CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
+        versions.useOwnPrograms(ownPrograms(), context);
         Topology topology = versions.applyTo(topology());
         warn(Release.warnings(topology));
-        if (cloud.isCloud()) {
+        if (provider.isCloud()) {
             launchOnDigitalOcean(topology);
         } else {
             launchOnDocker(topology);
@@ -128,6 +141,18 @@ public final class UpCommand extends CliCommand {
             DashboardCommand.show(context, topology.name(), 0, false, json ? terminal::say : terminal::print);
         }
         return ExitCode.OK;
+    }
+
+    /** The folder in {@code --binaries}; empty without it, and on DigitalOcean, where the option takes a word. */
+    private Optional<String> ownPrograms() {
+        if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
+            provider.requireCloudFor("--binaries");
+            return Optional.empty();
+        }
+        if (binaries != null && provider.isCloud()) {
+            throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
+        }
+        return Optional.ofNullable(binaries);
     }
 
     /** The topology of all options but those for versions. */
@@ -160,15 +185,14 @@ public final class UpCommand extends CliCommand {
 
     private void launchOnDigitalOcean(Topology topology) {
         Duration chosen = isGiven("--ttl") ? lifetime : CloudLaunch.DEFAULT_LIFETIME;
-        if (chosen.compareTo(CloudLaunch.SHORTEST_LIFETIME) < 0) {
-            throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
-        }
-        Quote quote = cloud.quote(context, topology, chosen);
+        boolean upload = "upload".equalsIgnoreCase(binaries);
+        Quote quote = cloud.quote(context, topology, chosen, upload);
         if (cloud.dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));
         } else {
             context.droplets().requireFreeName(topology.name());
-            cloud.accept(context, quote, limit, keep, typedCommandLine()).run(this::report);
+            cloud.accept(context, quote, upload, limit, keep, typedCommandLine())
+                    .run(this::report);
         }
     }
 
@@ -177,7 +201,7 @@ public final class UpCommand extends CliCommand {
             terminal.print(status.json().toPrettyString());
         } else {
             terminal.say("");
-            statusAndNextSteps(status, context.clock().instant(), cloud.isCloud())
+            statusAndNextSteps(status, context.clock().instant(), provider.isCloud())
                     .forEach(terminal::print);
         }
     }

@@ -18,10 +18,12 @@ import io.nonet.reports.model.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "report",
@@ -130,6 +132,15 @@ public final class ReportCommand extends CliCommand {
         }
     }
 
+    /** Only a warning: scripts that give these options to a subcommand must keep working. */
+    private void warnOfIgnoredOptions(String subcommand) {
+        warn(Stream.of("--format", "--output", "--open")
+                .filter(this::isGiven)
+                .map(option ->
+                        option + " is ignored with " + subcommand + "; see ./nonet report " + subcommand + " --help.")
+                .toList());
+    }
+
     @Command(
             name = "compare",
             header = "Compare two runs, and show what got slower.",
@@ -138,6 +149,9 @@ public final class ReportCommand extends CliCommand {
                     + " 1 ms).",
             footer = {"  ./nonet report compare 20260301T120000.000Z-LeaderElectionScenario-elects latest"})
     static final class Compare extends CliCommand {
+        @ParentCommand
+        private ReportCommand report = new ReportCommand();
+
         @Parameters(index = "0", paramLabel = "RUN_A", description = "The first run, named as for nonet report.")
         private String before = "";
 
@@ -149,6 +163,7 @@ public final class ReportCommand extends CliCommand {
 
         @Override
         public Integer call() {
+            report.warnOfIgnoredOptions("compare");
             Comparison comparison = Comparison.of(
                     read(runFile(context, before), "The run " + before, terminal),
                     read(runFile(context, after), "The run " + after, terminal));
@@ -176,11 +191,15 @@ public final class ReportCommand extends CliCommand {
                 "  ./nonet report all target/runs && cat target/runs/summary.md >>\"$GITHUB_STEP_SUMMARY\""
             })
     static final class All extends CliCommand {
+        @ParentCommand
+        private ReportCommand report = new ReportCommand();
+
         @Parameters(paramLabel = "FOLDER", arity = "0..1", description = "The folder with the runs. Default: runs.")
         private Path folder = Path.of("runs");
 
         @Override
         public Integer call() {
+            report.warnOfIgnoredOptions("all");
             Path runs = context.workingDirectory().resolve(folder);
             Path page = RunIndex.writeReports(runs, "all runs in " + folder, new KnownRuns(runs).since(""))
                     .orElseThrow(() -> wrong("FOLDER: expected a folder with runs, found none in " + runs));

@@ -1,7 +1,5 @@
 package io.nonet.cli.test;
 
-import io.nonet.chaos.ActiveFault;
-import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.schedule.Overlaps;
 import io.nonet.chaos.schedule.Schedule;
@@ -13,6 +11,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
+import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.launch.VersionOptions;
 import io.nonet.cluster.Cluster;
@@ -147,34 +146,8 @@ public final class TortureCommand extends ClusterCommand {
             // Checks the options before it connects to the cluster.
             schedule(Topology.nineNodes());
         }
-        if (versions.areGiven()) {
-            return tortureNewCluster();
-        }
-        Schedule schedule = plan(context.open(name()).topology());
-        return dryRun ? ExitCode.OK : torture(name(), schedule);
-    }
-
-    private int tortureNewCluster() {
-        if (isGiven("--name")) {
-            throw wrong("--consul, --nomad: expected without --name, since they launch a new cluster");
-        }
-        String name =
-                "torture-" + Integer.toHexString(ThreadLocalRandom.current().nextInt(NAMES));
-        Topology topology = versions.applyTo(Topology.builder().name(name).build());
-        Schedule schedule = plan(topology);
-        if (dryRun) {
-            return ExitCode.OK;
-        }
-        warn(Release.warnings(topology));
-        context.buildNonDefaultImages(topology);
-        Duration lifetime = ClusterSecrets.DEFAULT_LIFETIME;
-        Duration limit = ClusterLauncher.DEFAULT_LIMIT;
-        return Launch.onDocker(context, topology, lifetime, limit, Keep.NEVER, typedCommandLine())
-                .runFor(() -> torture(name, schedule));
-    }
-
-    /** The schedule for a cluster. Prints its seed, and saves or prints it if the options say so. */
-    private Schedule plan(Topology topology) {
+        Topology topology =
+                versions.areGiven() ? newTopology() : context.open(name()).topology();
         Schedule schedule = schedule(topology);
         terminal.print("seed: " + schedule.seed());
         if (save != null) {
@@ -182,8 +155,28 @@ public final class TortureCommand extends ClusterCommand {
         }
         if (dryRun) {
             TortureOutcome.plan(schedule).forEach(terminal::print);
+            return ExitCode.OK;
         }
-        return schedule;
+        return versions.areGiven() ? launchAndTorture(topology, schedule) : torture(name(), schedule);
+    }
+
+    /** Nine nodes of the chosen versions, with a random name. */
+    private Topology newTopology() {
+        if (isGiven("--name")) {
+            throw wrong("--consul, --nomad: expected without --name, since they launch a new cluster");
+        }
+        String name =
+                "torture-" + Integer.toHexString(ThreadLocalRandom.current().nextInt(NAMES));
+        return versions.applyTo(Topology.builder().name(name).build());
+    }
+
+    private int launchAndTorture(Topology topology, Schedule schedule) {
+        warn(Release.warnings(topology));
+        context.buildNonDefaultImages(topology);
+        Duration lifetime = ClusterSecrets.DEFAULT_LIFETIME;
+        Duration limit = ClusterLauncher.DEFAULT_LIMIT;
+        return Launch.onDocker(context, topology, lifetime, limit, Keep.NEVER, typedCommandLine())
+                .runFor(() -> torture(topology.name(), schedule));
     }
 
     /**
@@ -264,14 +257,8 @@ public final class TortureCommand extends ClusterCommand {
         }
         SoleUse use = SoleUse.begin(cluster.directory());
         try {
-            // Earlier problems would be blamed on the schedule, and earlier faults would be healed at the end.
-            List<String> active =
-                    Chaos.on(cluster).active().stream().map(ActiveFault::id).toList();
-            if (!active.isEmpty()) {
-                throw new EnvironmentUnusableException(
-                        "Cluster " + name + " already has active faults: " + String.join(", ", active) + ".",
-                        "Heal them: ./nonet heal" + nameOption(name) + ".");
-            }
+            FaultyCluster.requireNoFaults(cluster);
+            // Earlier problems would be blamed on the schedule.
             cluster.readiness().await(READY_BEFORE);
             String command = repeatCommand(name, scheduleOptions());
             RunRecord record = RunRecord.start(
@@ -285,7 +272,7 @@ public final class TortureCommand extends ClusterCommand {
                     context.clock());
             try {
                 record.folder().attach("schedule.json", ScheduleFile.text(schedule));
-                return run(record, context.attach(name, record.timeline()), schedule, command);
+                return run(record, context.attach(name, record.timeline()), schedule);
             } catch (RuntimeException e) {
                 record.finish(Verdict.FAILED, String.valueOf(e.getMessage()));
                 throw e;
@@ -295,7 +282,7 @@ public final class TortureCommand extends ClusterCommand {
         }
     }
 
-    private int run(RunRecord record, Cluster cluster, Schedule schedule, String command) {
+    private int run(RunRecord record, Cluster cluster, Schedule schedule) {
         // A cluster that was launched for this run is removed afterwards, so it need not be healed.
         Optional<String> heal =
                 versions.areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
@@ -313,7 +300,7 @@ public final class TortureCommand extends ClusterCommand {
             Verdict verdict = outcome.verdict();
             terminal.print((verdict == Verdict.PASSED ? "passed" : verdict.name()) + ": " + outcome.reason());
             terminal.print("seed: " + schedule.seed());
-            terminal.print("repeat: " + command);
+            terminal.print("repeat: " + record.command());
             terminal.print("run: " + record.folder().path());
             record.finish(verdict, outcome.reason());
             return ExitCode.of(verdict);

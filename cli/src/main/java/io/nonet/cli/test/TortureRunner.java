@@ -41,8 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +80,11 @@ final class TortureRunner implements AutoCloseable {
     private final Nemesis nemesis;
     private volatile @Nullable RunningWorkload runningWorkload;
     private volatile @Nullable Process runningCheck;
+    /** The number of smaller schedules that {@link #shrink} has run. */
+    private int smallerRuns;
+    /** Whether {@link #shrink} has given up, since the cluster was not ready for the next run in time. */
+    private boolean givenUp;
+
     final InterruptHandler handler;
 
     /**
@@ -285,15 +288,7 @@ final class TortureRunner implements AutoCloseable {
      */
     Optional<Path> shrink(TortureOutcome failed) {
         Failure failure = failed.failure().orElseThrow();
-        AtomicInteger number = new AtomicInteger();
-        AtomicBoolean givenUp = new AtomicBoolean();
-        Shrunk shrunk = Shrinker.shrink(
-                failed.result().schedule(),
-                smaller -> !givenUp.get()
-                        && new Overlaps(cluster.topology()).problem(smaller).isEmpty()
-                        && ready(givenUp)
-                        && fails(smaller, failure, number.incrementAndGet()),
-                MOST_ATTEMPTS);
+        Shrunk shrunk = Shrinker.shrink(failed.result().schedule(), smaller -> fails(smaller, failure), MOST_ATTEMPTS);
         handler.blockIfEnding();
         Schedule smallest = shrunk.schedule();
         if (smallest.entries().isEmpty()) {
@@ -301,30 +296,29 @@ final class TortureRunner implements AutoCloseable {
             return Optional.empty();
         }
         terminal.print("smallest schedule that failed, after trying "
-                + HumanText.count(shrunk.attempts(), "smaller one")
-                + (shrunk.minimal() && !givenUp.get()
+                + HumanText.count(smallerRuns, "smaller one")
+                + (shrunk.minimal() && !givenUp
                         ? "; it does not fail without any one of its faults:"
                         : "; there may be smaller ones:"));
         TortureOutcome.plan(smallest).forEach(terminal::print);
         return Optional.of(record.folder().attach("smallest.json", ScheduleFile.text(smallest)));
     }
 
-    /** Waits until the cluster is ready for the next run; gives up the search if that takes too long. */
-    private boolean ready(AtomicBoolean givenUp) {
-        try {
-            cluster.readiness().recover(FaultyCluster.RECOVERY_LIMIT);
-            return true;
-        } catch (NotReadyException e) {
-            terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
-            givenUp.set(true);
+    /** Runs a smaller schedule once the cluster is ready again; returns whether it fails in the same way. */
+    private boolean fails(Schedule smaller, Failure failure) {
+        if (givenUp || new Overlaps(cluster.topology()).problem(smaller).isPresent()) {
             return false;
         }
-    }
-
-    /** Runs a smaller schedule; returns whether it fails in the same way. */
-    private boolean fails(Schedule smaller, Failure failure, int number) {
+        try {
+            cluster.readiness().recover(FaultyCluster.RECOVERY_LIMIT);
+        } catch (NotReadyException e) {
+            terminal.say("nonet: cannot continue shrinking: " + e.getMessage());
+            givenUp = true;
+            return false;
+        }
+        smallerRuns++;
         handler.blockIfEnding();
-        terminal.print("shrinking: run " + number + " of at most " + MOST_ATTEMPTS + ", with "
+        terminal.print("shrinking: run " + smallerRuns + " of at most " + MOST_ATTEMPTS + ", with "
                 + HumanText.count(smaller.entries().size(), "fault"));
         TortureOutcome outcome = run(smaller);
         boolean same = outcome.failure().filter(failure::equals).isPresent();

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.VersionOptions;
 import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.Observation.JobTried;
@@ -19,7 +21,6 @@ import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.nomad.JobDisturbance;
-import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,22 +98,16 @@ public final class TryCommand extends CliCommand {
         ScenarioDescription scenario = ShippedScenarios.find().named(SCENARIO).orElseThrow();
         Optional<String> cluster = settings.cluster();
         if (cluster.isEmpty()) {
-            Topology topology = versions.applyTo(scenario.topology());
-            context.buildNonDefaultImages(topology);
+            context.buildNonDefaultImages(versions.applyTo(scenario.topology()));
         } else if (versions.areGiven()) {
             throw wrong("--consul, --nomad: expected without --cluster, since that cluster has its versions");
         } else {
-            scenario.requireFit(context.open(cluster.get()).topology());
+            Cluster running = context.open(cluster.get());
+            scenario.requireFit(running.topology());
+            FaultyCluster.requireNoFaults(running);
         }
         settings.apply(context.workingDirectory(), Optional.of(job), versions, Keep.ON_FAILURE);
-        System.setProperty("nonet.job.against", against);
-        if (request != null) {
-            System.setProperty("nonet.job.request", request);
-        }
-        if (service != null) {
-            System.setProperty("nonet.job.service", service);
-        }
-        System.setProperty("nonet.repeat." + SCENARIO, repeatCommand(job, cluster));
+        applyOptions(job, cluster);
 
         ScenarioRunner runner = new ScenarioRunner(context, List.of(scenario), 1, cluster, Map.of());
         ScenarioOutcomes outcomes = runner.execute();
@@ -140,22 +135,27 @@ public final class TryCommand extends CliCommand {
         return outcomes.exitCode();
     }
 
-    /** The command line that repeats this run; the scenario replaces {@code {seed}}. */
-    private String repeatCommand(OwnJob job, Optional<String> cluster) {
+    /** Sets the system properties from which the scenario reads these options, and the command line that repeats the run. */
+    private void applyOptions(OwnJob job, Optional<String> cluster) {
         List<String> words = new ArrayList<>();
+        System.setProperty("nonet.job.against", against);
         if (!against.isEmpty()) {
             words.addAll(List.of("--against", against));
         }
         if (request != null) {
+            System.setProperty("nonet.job.request", request);
             words.addAll(List.of("--request", request));
         }
         if (service != null) {
+            System.setProperty("nonet.job.service", service);
             words.addAll(List.of("--service", service));
         }
         cluster.ifPresent(name -> words.addAll(List.of("--cluster", name)));
         words.addAll(versions.words());
         String options = words.isEmpty() ? "" : " " + HumanText.commandLine(words);
-        return "./nonet try " + HumanText.commandLine(job.words()) + " --seed {seed}" + options;
+        // The scenario replaces {seed}.
+        String repeat = "./nonet try " + HumanText.commandLine(job.words()) + " --seed {seed}" + options;
+        System.setProperty("nonet.repeat." + SCENARIO, repeat);
     }
 
     /** A table of all disturbances, the reasons why the job did not survive some, and what to change in the job file. */

@@ -69,6 +69,9 @@ public final class NodeCommands {
                 "  ./nonet logs consul-1 link --lines 20"
             })
     public static final class Logs extends ClusterCommand {
+        /** The exit code of a command whose container was killed; it may be up again already. */
+        private static final int KILLED = 137;
+
         @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
         private String node = "";
 
@@ -109,7 +112,11 @@ public final class NodeCommands {
             if (follow) {
                 // The input stays empty and open until this process ends; then the script ends, too.
                 List<String> script = List.of("sh", "-c", follow(wanted, lines));
-                return run(onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
+                int exitCode = run(onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
+                if (exitCode == KILLED || (exitCode != ExitCode.OK && !machine.isUp())) {
+                    terminal.say("nonet: " + node + ": its machine went down, so its logs end here");
+                }
+                return exitCode;
             }
             for (Service one : wanted) {
                 String prefix = wanted.size() == 1 ? "" : one.label() + ": ";

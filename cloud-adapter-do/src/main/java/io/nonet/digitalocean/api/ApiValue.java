@@ -53,6 +53,11 @@ public interface ApiValue {
             size = requireNonNullElse(size, new Cost(null));
         }
 
+        /** Its name and ID for messages, such as {@code consul-0 (17)}. */
+        public String label() {
+            return name + " (" + id + ")";
+        }
+
         /** Whether it is active and has both addresses. */
         public boolean isReady() {
             return state().equals("active");
@@ -110,7 +115,7 @@ public interface ApiValue {
      * @param slug empty for an image that is being retired
      * @param regions the slugs of the regions that have it
      */
-    record Image(long id, String slug, String distribution, String status, List<String> regions) implements ApiValue {
+    record Image(String slug, String status, List<String> regions) implements ApiValue {
         public Image {
             regions = List.copyOf(regions);
         }
@@ -142,7 +147,7 @@ public interface ApiValue {
     }
 
     /** A public SSH key of the account, for new droplets. */
-    record SshKey(long id, String name, String publicKey) implements Named {}
+    record SshKey(long id, String name) implements Named {}
 
     /** A tag of resources. */
     record Tag(String name, @Nullable Resources resources) implements Named {

@@ -13,7 +13,8 @@ import java.util.List;
  * answers when the time is over, and when other data under the same index has changed.
  *
  * <p>The leader answers it, whichever agent you ask. Only in mode {@link Consistency#STALE} does a follower wait for the change
- * itself.
+ * itself. The health of a service is an exception: by default Consul streams it from any server, in any mode. If that server is behind, the
+ * answer has a lower index than the query.
  *
  * @param index the index to wait on; 0 answers at once
  * @param longest the wait time, at most 10 min; Consul may add up to a sixteenth

@@ -74,9 +74,9 @@ public record IndexView(String title, List<Row> rows, List<String> problems) {
             return run.boundedMeasurements().stream().max(Comparator.comparing(BoundedMeasurement::usedShare));
         }
 
-        /** Why it did not pass; empty if it did. */
+        /** Why it did not pass, or what it did not prove although it passed; else empty. */
         public String why() {
-            return run.passed() ? "" : Narrative.of(run).outcome();
+            return Narrative.of(run).remark();
         }
     }
 }

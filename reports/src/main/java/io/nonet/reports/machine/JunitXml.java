@@ -143,8 +143,8 @@ public final class JunitXml {
     private static String output(RunReport run) {
         Narrative narrative = Narrative.of(run);
         List<String> lines = new ArrayList<>(narrative.story());
-        if (run.passed() && !narrative.reason().isEmpty()) {
-            lines.add(narrative.reason());
+        if (!narrative.caveat().isEmpty()) {
+            lines.add(narrative.caveat());
         }
         lines.add("run: " + run.started().runId());
         lines.add("run it again: " + run.started().command());
@@ -153,7 +153,7 @@ public final class JunitXml {
         }
         for (TimedObservation<Measurement> seen : run.measurements()) {
             Measurement measured = seen.observation();
-            lines.add(Words.name(measured.name()) + ": " + Words.amount(measured.value(), measured.unit()));
+            lines.add(Words.name(measured.name()) + ": " + Words.amount(measured));
         }
         return String.join("\n", lines) + "\n";
     }

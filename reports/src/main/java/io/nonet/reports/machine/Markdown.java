@@ -1,6 +1,5 @@
 package io.nonet.reports.machine;
 
-import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.VisibleText;
 import io.nonet.reports.model.Narrative;
@@ -48,11 +47,7 @@ public final class Markdown {
             String verdict = icon(run) + " " + run.ending().word();
             String checks = run.passedChecks().size() + " of " + run.checks().size()
                     + (run.leftOut().results() > 0 ? " kept in the report" : "");
-            // The reason of a run that passed may say what it did not prove.
-            String why = text(
-                    run.passed()
-                            ? Narrative.of(run).reason()
-                            : Narrative.of(run).outcome());
+            String why = text(Narrative.of(run).remark());
             out.append(row(verdict, text(run.title()), Words.seconds(run.endNanos()), checks, why));
         }
         out.append("\n");
@@ -68,8 +63,8 @@ public final class Markdown {
     private static void body(RunReport run, StringBuilder out) {
         Narrative narrative = Narrative.of(run);
         out.append("**" + text(narrative.outcome()) + "**\n\n");
-        if (run.passed() && !narrative.reason().isEmpty()) {
-            out.append(text(narrative.reason()) + "\n\n");
+        if (!narrative.caveat().isEmpty()) {
+            out.append(text(narrative.caveat()) + "\n\n");
         }
         for (String sentence : narrative.story()) {
             out.append("- " + text(sentence) + "\n");
@@ -111,9 +106,8 @@ public final class Markdown {
     }
 
     private static String row(BoundedMeasurement figure) {
-        Measurement measured = figure.measured();
-        String name = text(Words.name(measured.name()));
-        String amount = text(Words.amount(measured.value(), measured.unit()));
+        String name = text(Words.name(figure.measured().name()));
+        String amount = text(Words.amount(figure.measured()));
         String over = figure.withinBound() ? "" : " **over**";
         String formula = text(figure.bound().formula());
         return row(name, amount + over, text(Words.limit(figure.bound())), formula);

@@ -77,7 +77,9 @@ public final class SummaryJson {
         ObjectNode requests = json.putObject("requests");
         add(requests, run.requests().total());
         ArrayNode operations = requests.putArray("operations");
-        run.requests().operations().forEach(counts -> add(operations.addObject().put("name", counts.name()), counts));
+        run.requests()
+                .operations()
+                .forEach((name, counts) -> add(operations.addObject().put("name", name), counts));
         requests.set("errors", MAPPER.valueToTree(run.requests().errors()));
         return json;
     }

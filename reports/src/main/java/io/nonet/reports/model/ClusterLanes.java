@@ -64,7 +64,7 @@ final class ClusterLanes {
         } else if (seen instanceof NodeRegistered node) {
             nodesInNomad
                     .computeIfAbsent(node.node(), name -> new LaneBuilder(name + " in Nomad"))
-                    .change(nanos, tone(node), status(node), node.node() + " is " + status(node));
+                    .change(nanos, tone(node), Words.status(node), node.node() + " is " + Words.status(node));
         } else if (seen instanceof DeploymentChanged change) {
             add(nanos, change);
         } else if (seen instanceof AllocationChanged change) {
@@ -134,14 +134,13 @@ final class ClusterLanes {
     }
 
     private LaneBuilder lane(ClusterSystem system, String what, Optional<String> seenBy) {
-        String name = (system == ClusterSystem.CONSUL ? "Consul " : "Nomad ") + what + Entry.seenBy(seenBy);
+        String name = (system == ClusterSystem.CONSUL ? "Consul " : "Nomad ") + what + Words.seenBy(seenBy);
         return leadersAndMembers.computeIfAbsent(name, LaneBuilder::new);
     }
 
     private void add(long nanos, NodeState state) {
-        String key = state.node() + state.service().map(name -> "/" + name).orElse("");
         Tone tone = Tone.valueOf(state.state().name());
-        nodeLane(key).change(nanos, tone, Words.of(tone));
+        nodeLane(Words.source(state)).change(nanos, tone, Words.of(tone));
         NodeLane machine = nodes.get(state.node());
         // If an agent answers, its machine is up; that is not recorded.
         if (state.service().isPresent()
@@ -201,11 +200,6 @@ final class ClusterLanes {
             case "disconnected" -> Tone.FROZEN;
             default -> Tone.DOWN;
         };
-    }
-
-    /** A node's status in Nomad, such as {@code ready, draining}. */
-    static String status(NodeRegistered node) {
-        return node.status() + (node.draining() ? ", draining" : "") + (node.eligible() ? "" : ", not eligible");
     }
 
     private void add(long nanos, DeploymentChanged change) {

@@ -1,6 +1,7 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.Tone;
@@ -95,6 +96,13 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
         return Optional.ofNullable(stages.get(stage)).map(Reached::nanos);
     }
 
+    /** Whether it was no longer in place when it was healed. */
+    boolean endedEarly() {
+        return Optional.ofNullable(stages.get(FaultStage.HEALED))
+                .filter(healed -> healed.detail().equals(Observation.Fault.ENDED_EARLY))
+                .isPresent();
+    }
+
     /** When it reached its stages, such as {@code injected at +2.790 s, in effect at +6.003 s}. */
     public String stageTimes() {
         return stages.entrySet().stream()
@@ -122,7 +130,10 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
     String sentence() {
         String begun = Words.seconds(stages.values().iterator().next().nanos());
         String end = at(FaultStage.HEALED).map(Words::seconds).orElse("the end");
-        return (kind.equals(RESTART) || end.equals(begun) ? "At " + begun : "From " + begun + " to " + end) + " "
+        return (kind.equals(RESTART) || end.equals(begun)
+                        ? "At " + begun
+                        : "From " + begun + (endedEarly() ? " to at most " : " to ") + end)
+                + " "
                 + effect(Words.shortened(String.join(", ", targets), MAX_TARGETS))
                 + (at(FaultStage.PROVED).isPresent() ? "." : ", effect not confirmed.");
     }

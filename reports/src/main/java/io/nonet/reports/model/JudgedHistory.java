@@ -35,6 +35,63 @@ import java.util.stream.Stream;
  * @param windows the parts that show violations, as far as there is room
  */
 public record JudgedHistory(HistoryJudged judged, long operations, List<Lane> clients, List<HistoryWindow> windows) {
+    private static final List<Verdict> WORST_FIRST = List.of(Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.PASSED);
+
+    /** Of all histories together, as the next two. */
+    private static final int MAX_WINDOWS = 3;
+
+    private static final int MAX_LANES = 120;
+    private static final int MAX_BARS = 300;
+
+    /**
+     * Finds the operations that a report draws for some judgements. It reads the run file once more for them: a judgement, which says
+     * what to draw, is recorded after its operations.
+     *
+     * @return violations first
+     */
+    static List<JudgedHistory> read(Path runFile, List<HistoryJudged> judgements, long endNanos) {
+        List<HistoryJudged> worstFirst = new ArrayList<>(judgements);
+        worstFirst.sort(Comparator.comparingInt(history -> WORST_FIRST.indexOf(history.verdict())));
+        List<Operations> histories = new ArrayList<>();
+        int windowsLeft = MAX_WINDOWS;
+        for (HistoryJudged history : worstFirst) {
+            int drawn = Math.min(windowsLeft, history.windows().size());
+            histories.add(new Operations(history, history.windows().subList(0, drawn), endNanos));
+            windowsLeft -= drawn;
+        }
+        Map<Optional<String>, List<Operations>> byKey = new HashMap<>();
+        RunFileReader.read(runFile, seen -> {
+            if (seen.observation() instanceof Request request) {
+                byKey.computeIfAbsent(request.key(), key -> histories.stream()
+                                .filter(each -> each.hasKey(key))
+                                .toList())
+                        .forEach(each -> each.add(request));
+            }
+        });
+        return build(histories);
+    }
+
+    private static List<JudgedHistory> build(List<Operations> histories) {
+        int all = histories.stream().mapToInt(each -> each.clients.size()).sum();
+        int bars = Math.min(MAX_LANES, all) * Operations.INTERVALS;
+        int intervalsPerBar = 1;
+        while (intervalsPerBar < Operations.INTERVALS && bars / intervalsPerBar > MAX_BARS) {
+            intervalsPerBar *= 2;
+        }
+        List<JudgedHistory> built = new ArrayList<>();
+        int lanesLeft = MAX_LANES;
+        for (Operations each : histories) {
+            boolean fits = each.clients.size() <= lanesLeft;
+            List<Lane> clients = fits ? each.lanes(intervalsPerBar) : List.of();
+            lanesLeft -= clients.size();
+            List<HistoryWindow> windows = each.drawn.stream()
+                    .map(window -> HistoryWindow.of(window, each.kept))
+                    .toList();
+            built.add(new JudgedHistory(each.judged, each.count, clients, windows));
+        }
+        return built;
+    }
+
     public boolean violation() {
         return judged.verdict() == Verdict.FAILED;
     }
@@ -204,85 +261,6 @@ public record JudgedHistory(HistoryJudged judged, long operations, List<Lane> cl
 
     private static HistoryJudged.Asked id(Request request) {
         return new HistoryJudged.Asked(request.client(), request.startNanos());
-    }
-
-    /**
-     * Collects the judged histories, and the operations that a report draws for them.
-     *
-     * <p>The run file is read once more for the operations: the judgement, which says what to draw, is recorded after them.
-     */
-    static final class Collector {
-        private static final List<Verdict> WORST_FIRST = List.of(Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.PASSED);
-        /** There may be twice as many violations. */
-        private static final int MAX_HISTORIES = 24;
-
-        /** Of all histories together, as the next two. */
-        private static final int MAX_WINDOWS = 3;
-
-        private static final int MAX_LANES = 120;
-        private static final int MAX_BARS = 300;
-
-        private final List<HistoryJudged> judged = new ArrayList<>();
-        private int leftOut;
-
-        void add(HistoryJudged history) {
-            boolean violation = history.verdict() == Verdict.FAILED;
-            if (judged.size() < (violation ? 2 * MAX_HISTORIES : MAX_HISTORIES)) {
-                judged.add(history);
-            } else {
-                leftOut++;
-            }
-        }
-
-        int leftOut() {
-            return leftOut;
-        }
-
-        /** The histories with their operations, violations first. */
-        List<JudgedHistory> read(Path runFile, long endNanos) {
-            if (judged.isEmpty()) {
-                return List.of();
-            }
-            judged.sort(Comparator.comparingInt(history -> WORST_FIRST.indexOf(history.verdict())));
-            List<Operations> histories = new ArrayList<>();
-            int windowsLeft = MAX_WINDOWS;
-            for (HistoryJudged history : judged) {
-                int drawn = Math.min(windowsLeft, history.windows().size());
-                histories.add(new Operations(history, history.windows().subList(0, drawn), endNanos));
-                windowsLeft -= drawn;
-            }
-            Map<Optional<String>, List<Operations>> byKey = new HashMap<>();
-            RunFileReader.read(runFile, seen -> {
-                if (seen.observation() instanceof Request request) {
-                    byKey.computeIfAbsent(request.key(), key -> histories.stream()
-                                    .filter(each -> each.hasKey(key))
-                                    .toList())
-                            .forEach(each -> each.add(request));
-                }
-            });
-            return build(histories);
-        }
-
-        private static List<JudgedHistory> build(List<Operations> histories) {
-            int all = histories.stream().mapToInt(each -> each.clients.size()).sum();
-            int bars = Math.min(MAX_LANES, all) * Operations.INTERVALS;
-            int intervalsPerBar = 1;
-            while (intervalsPerBar < Operations.INTERVALS && bars / intervalsPerBar > MAX_BARS) {
-                intervalsPerBar *= 2;
-            }
-            List<JudgedHistory> built = new ArrayList<>();
-            int lanesLeft = MAX_LANES;
-            for (Operations each : histories) {
-                boolean fits = each.clients.size() <= lanesLeft;
-                List<Lane> clients = fits ? each.lanes(intervalsPerBar) : List.of();
-                lanesLeft -= clients.size();
-                List<HistoryWindow> windows = each.drawn.stream()
-                        .map(window -> HistoryWindow.of(window, each.kept))
-                        .toList();
-                built.add(new JudgedHistory(each.judged, each.count, clients, windows));
-            }
-            return built;
-        }
     }
 
     /** Counts the operations of one judged history, and keeps those that may be drawn. */

@@ -17,19 +17,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes a run in a few sentences; untrusted text.
  *
  * @param title such as {@code node-drain: a forced drain stops everything at once}
+ * @param passed whether the run passed
  * @param outcome what the verdict means
  * @param story what was done and what resulted, a sentence each
  * @param reason the recorded reason for the verdict; empty if the outcome or a failure already says it
  */
-public record Narrative(String title, String outcome, List<String> story, String reason) {
+public record Narrative(String title, boolean passed, String outcome, List<String> story, String reason) {
     /** The name of a run of a test, {@code Class-method}; the JUnit extension names runs so. */
     private static final Pattern TEST = Pattern.compile("([A-Z]\\w*)-(.+)");
 
@@ -62,7 +65,17 @@ public record Narrative(String title, String outcome, List<String> story, String
         clients(run.requests().total(), story);
         results(run, story);
         warnings(run, story);
-        return new Narrative(run.title(), outcome, story, reason(run, outcome));
+        return new Narrative(run.title(), run.passed(), outcome, story, reason(run, outcome));
+    }
+
+    /** The reason of a run that passed, which may say what it did not prove; empty for other runs. */
+    public String caveat() {
+        return passed ? reason : "";
+    }
+
+    /** What a list of runs says besides the verdict: the caveat of a run that passed, or why it did not pass. */
+    public String remark() {
+        return passed ? reason : outcome;
     }
 
     /**
@@ -102,8 +115,8 @@ public record Narrative(String title, String outcome, List<String> story, String
                     + sentence(run.ending().reason());
         }
         return switch (verdict.get()) {
-            case PASSED -> passed(run);
-            case FAILED -> failed(run);
+            case PASSED -> whyPassed(run);
+            case FAILED -> whyFailed(run);
             case INCONCLUSIVE -> "This run shows neither success nor failure. " + reasonOrFailure(run);
             case VACUOUS -> vacuous(reasonOrFailure(run));
             case UNSUPPORTED -> "This environment does not support the run. " + reasonOrFailure(run);
@@ -118,10 +131,10 @@ public record Narrative(String title, String outcome, List<String> story, String
     /** Why the run proved nothing, which can also be why a check did not hold; if no reason is recorded, the first failure. */
     private static String reasonOrFailure(RunReport run) {
         String reason = run.ending().reason();
-        return reason.isBlank() ? why(run) : sentence(reason);
+        return reason.isBlank() ? firstFailure(run) : sentence(reason);
     }
 
-    private static String passed(RunReport run) {
+    private static String whyPassed(RunReport run) {
         if (!run.checks().isEmpty()) {
             return checks(run);
         }
@@ -131,16 +144,16 @@ public record Narrative(String title, String outcome, List<String> story, String
                 : sentence(reason);
     }
 
-    private static String failed(RunReport run) {
+    private static String whyFailed(RunReport run) {
         String lost = run.tried().stream()
                 .filter(tried -> tried.verdict() == Verdict.FAILED)
                 .map(JobTried::disturbance)
                 .collect(Collectors.joining(", "));
-        return lost.isEmpty() ? why(run) : "The job did not survive: " + lost + ".";
+        return lost.isEmpty() ? firstFailure(run) : "The job did not survive: " + lost + ".";
     }
 
     /** The first failure; if there is none, why the run ended. */
-    private static String why(RunReport run) {
+    private static String firstFailure(RunReport run) {
         return run.failures().stream()
                 .map(Failure::what)
                 .filter(what -> !what.equals(RunLog.ENDED))
@@ -211,8 +224,8 @@ public record Narrative(String title, String outcome, List<String> story, String
                 .max(Comparator.comparing(BoundedMeasurement::usedShare))
                 .ifPresent(figure -> {
                     Measurement measured = figure.measured();
-                    String amount = Words.amount(measured.value(), measured.unit());
-                    String words = Words.name(measured.name()) + ", " + amount + " of " + Words.limit(figure.bound());
+                    String words = Words.name(measured.name()) + ", " + Words.amount(measured) + " of "
+                            + Words.limit(figure.bound());
                     story.add((figure.withinBound() ? "Closest to its limit: " : "Over its limit: ")
                             + Words.shortened(words, MAX_LENGTH) + ".");
                 });
@@ -245,13 +258,24 @@ public record Narrative(String title, String outcome, List<String> story, String
                 || run.failures().stream()
                         .map(failure -> failure.why().strip())
                         .anyMatch(why -> !why.isEmpty() && (why.contains(reason) || reason.endsWith(why)));
-        String unconfirmed = run.faults().stream()
-                .filter(fault -> run.passed() && fault.at(FaultStage.PROVED).isEmpty())
+        String unconfirmed =
+                faultsOfPassedRun(run, fault -> fault.at(FaultStage.PROVED).isEmpty());
+        String lost = faultsOfPassedRun(run, FaultReport::endedEarly);
+        return Stream.of(
+                        known ? "" : reason,
+                        unconfirmed.isEmpty() ? "" : "Nothing confirmed the effect of " + unconfirmed + ".",
+                        lost.isEmpty() ? "" : "The effect of " + lost + " ended early, at an unknown time.")
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The ids of the first faults of this kind; empty unless the run passed. */
+    private static String faultsOfPassedRun(RunReport run, Predicate<FaultReport> which) {
+        return run.faults().stream()
+                .filter(fault -> run.passed() && which.test(fault))
                 .limit(MAX_FAULTS)
                 .map(FaultReport::id)
                 .collect(Collectors.joining(", "));
-        String caveat = unconfirmed.isEmpty() ? "" : "Nothing confirmed the effect of " + unconfirmed + ".";
-        return known ? caveat : (reason + "\n" + caveat).strip();
     }
 
     /**

@@ -29,7 +29,7 @@ public record RequestStats(
         List<Counts> intervals,
         long rowNanos,
         List<Counts> rows,
-        List<Counts> operations,
+        Map<String, Counts> operations,
         Map<String, Long> errors) {
     /** The same without the intervals. */
     RequestStats brief() {
@@ -46,13 +46,12 @@ public record RequestStats(
     /**
      * A number of requests by outcome.
      *
-     * @param name what they have in common; empty for the requests of an interval
      * @param ok requests that were answered
      * @param fail requests that had no effect
      * @param info requests that may have had an effect
      * @param latencies of the answered requests
      */
-    public record Counts(String name, long ok, long fail, long info, Latencies latencies) {
+    public record Counts(long ok, long fail, long info, Latencies latencies) {
         public long total() {
             return ok + fail + info;
         }
@@ -98,15 +97,13 @@ public record RequestStats(
                     .forEach(error -> frequent.put(error.getKey(), error.getValue()));
             List<Counts> rows = counts(merged(perRow));
             long rowNanos = perRow * intervalNanos;
-            List<Counts> byName = operations.entrySet().stream()
-                    .map(entry -> entry.getValue().counts(entry.getKey()))
-                    .toList();
-            return new RequestStats(
-                    total.counts("all"), intervalNanos, counts(intervals), rowNanos, rows, byName, frequent);
+            Map<String, Counts> byName = new TreeMap<>();
+            operations.forEach((name, counter) -> byName.put(name, counter.counts()));
+            return new RequestStats(total.counts(), intervalNanos, counts(intervals), rowNanos, rows, byName, frequent);
         }
 
         private static List<Counts> counts(List<Counter> counters) {
-            return counters.stream().map(counter -> counter.counts("")).toList();
+            return counters.stream().map(Counter::counts).toList();
         }
 
         /** Merges the intervals in groups of this size. */
@@ -164,13 +161,13 @@ public record RequestStats(
                 micros.add(other.micros);
             }
 
-            Counts counts(String name) {
+            Counts counts() {
                 Latencies millis = new Latencies(
                         micros.getValueAtPercentile(50) / 1000.0,
                         micros.getValueAtPercentile(90) / 1000.0,
                         micros.getValueAtPercentile(99) / 1000.0,
                         micros.getMaxValue() / 1000.0);
-                return new Counts(name, micros.getTotalCount(), fail, info, millis);
+                return new Counts(micros.getTotalCount(), fail, info, millis);
             }
         }
     }

@@ -1,41 +1,40 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.DeploymentChanged;
+import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.LeaderChanged;
+import io.nonet.observe.Observation.LogLine;
+import io.nonet.observe.Observation.Measurement;
+import io.nonet.observe.Observation.MembersChanged;
+import io.nonet.observe.Observation.NodeRegistered;
+import io.nonet.observe.Observation.NodeState;
+import io.nonet.observe.Observation.Phase;
+import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Observation.RunFinished;
+import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
-import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
-import io.nonet.reports.model.Entry.Kind;
+import io.nonet.reports.model.RunReport.Entry;
+import io.nonet.reports.model.RunReport.Entry.Kind;
 import io.nonet.reports.model.RunReport.Failure;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +45,7 @@ final class RunLog {
     /** The name of the failure of a run that did not pass, though nothing else failed. */
     static final String ENDED = "the run ended";
 
+    private static final String RUN = "run";
     private static final String HISTORY = "history check did not hold: ";
     private static final int MAX_FAILURES = 200;
     /** How much space all failures may take in the page, with the markup of each. */
@@ -65,21 +65,14 @@ final class RunLog {
     private static final int MAX_BYTES = 200_000;
 
     private static final int MARKUP_BYTES = 105;
-    private static final String NODES = "nodes/";
-    private static final String LOG = ".log";
-    private static final int MAX_FILES = 400;
     private static final int MAX_LOG_LINES = 20_000;
-    /** A log line whose time is further away from the run has a wrong time. */
-    private static final Duration MAX_DISTANCE = Duration.ofDays(365);
-    /** The time in a log line: Consul and Nomad begin with it, Toxiproxy has a JSON field. */
-    private static final Pattern TIME = Pattern.compile(
-            "^\\s*(?:\\{.*\"time\":\")?(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:\\d\\d))");
 
     /** The latest log lines and requests, which can be many. Older ones are dropped, unless they are near a failure. */
     private final Deque<Entry> frequent = new ArrayDeque<>();
 
     private final List<Entry> kept = new ArrayList<>();
     private int failed;
+    private int logLines;
     private int size;
 
     private final List<Failure> failures = new ArrayList<>();
@@ -94,8 +87,86 @@ final class RunLog {
         addFailures(nanos, seen);
         // Answered requests are only counted, by RequestStats.
         if (!(seen instanceof Request request && request.outcome() == Outcome.OK)) {
-            add(Entry.of(nanos, seen));
+            add(entry(nanos, seen));
         }
+    }
+
+    /** Adds a line of an agent's log if it is near a failure; so all observations must be added first. */
+    void addLogLine(long nanos, String source, String line) {
+        if (logLines < MAX_LOG_LINES && isNearFailure(nanos)) {
+            logLines++;
+            add(new Entry(nanos, Kind.LOG, source, line));
+        }
+    }
+
+    /** Describes an observation in one line. */
+    private static Entry entry(long nanos, Observation seen) {
+        if (seen instanceof LogLine line) {
+            return new Entry(nanos, Kind.LOG, line.node() + "/" + line.service(), line.text());
+        } else if (seen instanceof Step step) {
+            Kind kind = step.stage() == StepStage.FAILED ? Kind.FAILURE : Kind.STEP;
+            String error = step.error().map(text -> ": " + text).orElse("");
+            return new Entry(nanos, kind, "step " + Words.of(step.stage()), step.description() + error);
+        } else if (seen instanceof Check check) {
+            return result(
+                    nanos, check.passed(), check.passed() ? "check held" : "check did not hold", Words.describe(check));
+        } else if (seen instanceof HistoryJudged judged) {
+            String words = judged.name() + ": " + judged.reason();
+            return result(nanos, judged.verdict() != Verdict.FAILED, "history " + Words.of(judged.verdict()), words);
+        } else if (seen instanceof Promised promised) {
+            String words =
+                    String.join(": ", promised.mode() + ", " + promised.disturbance(), promised.must(), promised.saw());
+            return result(nanos, promised.held(), promised.held() ? "promise kept" : "promise broken", words);
+        } else if (seen instanceof JobTried tried) {
+            String words = tried.disturbance() + ": " + tried.reason();
+            return result(nanos, tried.verdict() != Verdict.FAILED, "job trial " + Words.of(tried.verdict()), words);
+        } else if (seen instanceof Fault fault) {
+            String detail = fault.detail().map(text -> ": " + text).orElse("");
+            String stage = fault.id() + " " + FaultReport.word(fault.stage());
+            return new Entry(nanos, Kind.FAULT, stage, String.join(", ", fault.targets()) + detail);
+        } else if (seen instanceof Measurement measured) {
+            return new Entry(nanos, Kind.MEASUREMENT, Words.name(measured.name()), Words.amount(measured));
+        } else if (seen instanceof RunStarted started) {
+            return new Entry(nanos, Kind.STEP, RUN, "started: " + started.command());
+        } else if (seen instanceof RunFinished finished) {
+            Kind kind = finished.verdict() == Verdict.PASSED ? Kind.STEP : Kind.FAILURE;
+            return new Entry(nanos, kind, RUN, Words.of(finished.verdict()) + ": " + finished.reason());
+        } else if (seen instanceof Placed placed) {
+            return new Entry(nanos, Kind.STEP, RUN, "cluster on " + placed.where());
+        } else if (seen instanceof Phase phase) {
+            return new Entry(nanos, Kind.STEP, "phase", phase.name());
+        } else if (seen instanceof Request request) {
+            String words =
+                    request.operation() + request.key().map(key -> " " + key).orElse("") + " at "
+                            + request.target() + ": " + request.error().orElse("no answer") + " after "
+                            + request.latency().toMillis() + " ms ("
+                            + (request.outcome() == Outcome.INFO ? "may have happened" : "did not happen") + ")";
+            return new Entry(nanos, Kind.REQUEST, request.client(), words);
+        } else if (seen instanceof NodeState state) {
+            return new Entry(nanos, Kind.STATE, Words.source(state), Words.of(state.state()));
+        } else if (seen instanceof LeaderChanged change) {
+            String term = change.term().map(number -> ", term " + number).orElse("");
+            String words = "leader: " + change.leader().orElse("none") + term + Words.seenBy(change.seenBy());
+            return new Entry(nanos, Kind.STATE, Words.of(change.system()), words);
+        } else if (seen instanceof MembersChanged change) {
+            String words = "members: " + change.members() + Words.seenBy(change.seenBy());
+            return new Entry(nanos, Kind.STATE, Words.of(change.system()), words);
+        } else if (seen instanceof NodeRegistered node) {
+            return new Entry(nanos, Kind.STATE, node.node(), "in Nomad: " + Words.status(node));
+        } else if (seen instanceof AllocationChanged change) {
+            String words = change.allocation() + " on " + change.node() + ": " + change.clientStatus() + ", desired "
+                    + change.desiredStatus();
+            return new Entry(nanos, Kind.STATE, change.job() + "/" + change.group(), words);
+        } else if (seen instanceof DeploymentChanged change) {
+            String words = "deployment " + change.status() + ": " + change.description();
+            return new Entry(nanos, Kind.STATE, change.job() + " version " + change.jobVersion(), words);
+        }
+        Unknown unknown = (Unknown) seen;
+        return new Entry(nanos, Kind.STATE, unknown.type(), String.valueOf(unknown.fields()));
+    }
+
+    private static Entry result(long nanos, boolean good, String source, String words) {
+        return new Entry(nanos, good ? Kind.CHECK : Kind.FAILURE, source, words);
     }
 
     private void addFailures(long nanos, Observation seen) {
@@ -218,79 +289,5 @@ final class RunLog {
         long distance = distanceToFailure(entry.nanos());
         int rank = entry.kind() == Kind.FAILURE ? 0 : distance <= NEAR_NANOS ? 1 : isFrequent(entry) ? 3 : 2;
         return new Ranked(entry, rank, distance);
-    }
-
-    /** The files that {@link io.nonet.observe.RunFolder} saved in {@code nodes/} beside a run file, relative to it. */
-    static List<String> attachments(Path runFile) {
-        Path nodes = runFile.toAbsolutePath().normalize().resolveSibling(NODES);
-        if (!Files.isDirectory(nodes)) {
-            return List.of();
-        }
-        try (Stream<Path> found = Files.walk(nodes)) {
-            return found.filter(Files::isRegularFile)
-                    .map(file -> NODES + nodes.relativize(file).toString().replace('\\', '/'))
-                    .sorted()
-                    .limit(MAX_FILES)
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw unreadable(runFile, e);
-        }
-    }
-
-    private static UnusableFolderException unreadable(Path runFile, Exception e) {
-        Path run = runFile.toAbsolutePath().normalize().getParent();
-        String remedy = "Check the permissions of its folder nodes, or move that away.";
-        return new UnusableFolderException("The logs and states of the run in " + run + " can't be read", remedy, e);
-    }
-
-    /**
-     * Adds the lines near failures from the agents' logs.
-     *
-     * @param attachments all files of the run
-     * @param first the run's first observation, to convert times of day
-     */
-    void addLogs(Path runFile, List<String> attachments, TimedObservation<?> first) {
-        int maxSize = size + MAX_LOG_LINES;
-        for (String file : failures.isEmpty() ? List.<String>of() : attachments) {
-            if (file.endsWith(LOG)) {
-                addLog(runFile, file, first, maxSize);
-            }
-        }
-    }
-
-    private void addLog(Path runFile, String file, TimedObservation<?> first, int maxSize) {
-        String source = file.substring(NODES.length(), file.length() - LOG.length());
-        // Not Files.lines, which fails at bytes that are not UTF-8.
-        try (BufferedReader lines = new BufferedReader(
-                new InputStreamReader(Files.newInputStream(runFile.resolveSibling(file)), StandardCharsets.UTF_8))) {
-            Optional<Long> nanos = Optional.empty();
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                // A line without a time belongs to the one before it.
-                Optional<Long> own = nanos(first, line);
-                nanos = own.isPresent() ? own : nanos;
-                if (size < maxSize && nanos.filter(this::isNearFailure).isPresent()) {
-                    add(new Entry(nanos.get(), Kind.LOG, source, line));
-                }
-            }
-        } catch (IOException e) {
-            throw unreadable(runFile, e);
-        }
-    }
-
-    /** The time of a log line since the run began; empty if the line has no time or an impossible one. */
-    private static Optional<Long> nanos(TimedObservation<?> first, String line) {
-        Matcher matcher = TIME.matcher(line);
-        if (!matcher.find()) {
-            return Optional.empty();
-        }
-        try {
-            Instant time = OffsetDateTime.parse(matcher.group(1)).toInstant();
-            Duration since = Duration.between(first.time(), time);
-            return since.abs().compareTo(MAX_DISTANCE) > 0
-                    ? Optional.empty()
-                    : Optional.of(first.nanos() + since.toNanos());
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -19,14 +19,17 @@ import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.Verdict;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.LaneGroup;
 import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Ending;
+import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.LeftOut;
 import io.nonet.reports.model.RunReport.StepTime;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,6 +60,9 @@ public final class RunReader {
     private static final int MAX_RESULTS = 2000;
 
     private static final int MAX_PROMISES = 500;
+    /** There may be twice as many violations. */
+    private static final int MAX_HISTORIES = 24;
+
     private static final int MAX_FAULTS = 300;
     /** Far more than there are disturbances. */
     private static final int MAX_JOB_TRIALS = 100;
@@ -65,7 +71,6 @@ public final class RunReader {
 
     private final ClusterLanes cluster = new ClusterLanes();
     private final RequestStats.Collector requests = new RequestStats.Collector();
-    private final JudgedHistory.Collector histories = new JudgedHistory.Collector();
     private final RunLog log = new RunLog();
 
     private @Nullable TimedObservation<?> first;
@@ -80,6 +85,9 @@ public final class RunReader {
     private final List<JobTried> tried = new ArrayList<>();
     /** How many checks, measurements, steps, phases and promises there was no room for. */
     private int resultsLeftOut;
+
+    private final List<HistoryJudged> histories = new ArrayList<>();
+    private int historiesLeftOut;
 
     private final Map<String, FaultReport> faults = new LinkedHashMap<>();
     private final Set<String> faultsLeftOut = new HashSet<>();
@@ -138,7 +146,7 @@ public final class RunReader {
         } else if (seen.observation() instanceof Request request) {
             requests.add(request);
         } else if (seen.observation() instanceof HistoryJudged history) {
-            histories.add(history);
+            add(history);
         } else if (seen.observation() instanceof Check check) {
             add(seen.nanos(), check);
         } else if (seen.observation() instanceof Measurement measurement) {
@@ -164,6 +172,14 @@ public final class RunReader {
         }
     }
 
+    private void add(HistoryJudged history) {
+        if (histories.size() < (history.verdict() == Verdict.FAILED ? 2 * MAX_HISTORIES : MAX_HISTORIES)) {
+            histories.add(history);
+        } else {
+            historiesLeftOut++;
+        }
+    }
+
     private void add(long nanos, Check check) {
         if (checks.containsKey(check.name()) || checks.size() < (check.passed() ? MAX_RESULTS : 2 * MAX_RESULTS)) {
             checks.merge(check.name(), CheckResult.of(nanos, check), CheckResult::and);
@@ -171,7 +187,7 @@ public final class RunReader {
             resultsLeftOut++;
         }
         Tone tone = check.passed() ? Tone.UP : Tone.FAILED;
-        checkLane.add(new Bar(nanos, nanos, tone, check.passed() ? "" : "failed", Entry.describe(check)));
+        checkLane.add(new Bar(nanos, nanos, tone, check.passed() ? "" : "failed", Words.describe(check)));
     }
 
     private void add(long nanos, Step step) {
@@ -224,8 +240,8 @@ public final class RunReader {
 
     private RunReport report(Path runFile, RunFileEnd end) {
         TimedObservation<?> beginning = requireNonNull(first);
-        List<String> attachments = RunLog.attachments(runFile);
-        log.addLogs(runFile, attachments, beginning);
+        Path nodes = runFile.toAbsolutePath().normalize().resolveSibling(NodeFiles.FOLDER);
+        List<String> attachments = Files.isDirectory(nodes) ? new NodeFiles(nodes, beginning).read(log) : List.of();
         List<Entry> entries = log.entries();
         return new RunReport(
                 (RunStarted) beginning.observation(),
@@ -238,7 +254,7 @@ public final class RunReader {
                 measurements,
                 stepTimes,
                 requests.build(lastNanos),
-                histories.read(runFile, lastNanos),
+                histories.isEmpty() ? List.of() : JudgedHistory.read(runFile, histories, lastNanos),
                 promises,
                 tried,
                 log.failures(),
@@ -247,7 +263,7 @@ public final class RunReader {
                         log.failuresLeftOut(),
                         resultsLeftOut,
                         faultsLeftOut.size(),
-                        histories.leftOut(),
+                        historiesLeftOut,
                         log.size() - entries.size()),
                 attachments);
     }

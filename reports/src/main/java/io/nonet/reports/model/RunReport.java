@@ -160,7 +160,7 @@ public record RunReport(
      * @param endNanos when it ended, since the run began
      * @param error empty unless it failed
      */
-    public record StepTime(String name, Kind kind, long endNanos, long nanos, Optional<String> error) {
+    public record StepTime(String name, StepTime.Kind kind, long endNanos, long nanos, Optional<String> error) {
         public enum Kind {
             STEP,
             PHASE
@@ -255,6 +255,32 @@ public record RunReport(
         public Failure {
             what = Words.shortened(what, MAX_WHAT);
             why = Words.shortened(why, MAX_LENGTH);
+        }
+    }
+
+    /**
+     * A line in the list of events: an observation, or what an agent logged.
+     *
+     * @param source such as {@code consul-0/consul}; untrusted text
+     * @param text shortened if it is long; untrusted text
+     */
+    public record Entry(long nanos, Entry.Kind kind, String source, String text) {
+        private static final int MAX_LENGTH = 600;
+
+        public Entry {
+            source = Words.shortened(source, MAX_LENGTH);
+            text = Words.shortened(text, MAX_LENGTH);
+        }
+
+        public enum Kind {
+            FAILURE,
+            FAULT,
+            STEP,
+            CHECK,
+            STATE,
+            MEASUREMENT,
+            REQUEST,
+            LOG
         }
     }
 

@@ -1,11 +1,16 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.Bound;
+import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.Measurement;
+import io.nonet.observe.Observation.NodeRegistered;
+import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.VisibleText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +52,11 @@ public final class Words {
     public static String amount(double value, String unit) {
         String words = UNITS.getOrDefault(unit, unit);
         return number(value) + " " + (value == 1 ? PLURAL.matcher(words).replaceFirst("$1") : words);
+    }
+
+    /** A measurement's value with its unit. */
+    public static String amount(Measurement measured) {
+        return amount(measured.value(), measured.unit());
     }
 
     /** A limit, such as {@code at most 14 seconds}. */
@@ -118,6 +128,29 @@ public final class Words {
     /** The first twelve hex digits of an image digest, which Docker accepts, too; other text stays unchanged. */
     public static String digest(String text) {
         return SHA256.matcher(text).replaceFirst("$1");
+    }
+
+    /** The name of a check, with its expected and its actual value. */
+    static String describe(Check check) {
+        return name(check.name())
+                + check.expected().map(text -> ": expected " + text).orElse("")
+                + check.actual()
+                        .map(text -> (check.passed() ? ", was " : ", but was ") + text)
+                        .orElse("");
+    }
+
+    /** The machine or agent that has a state, such as {@code consul-0} or {@code consul-0/consul}. */
+    static String source(NodeState state) {
+        return state.node() + state.service().map(name -> "/" + name).orElse("");
+    }
+
+    /** A node's status in Nomad, such as {@code ready, draining}. */
+    static String status(NodeRegistered node) {
+        return node.status() + (node.draining() ? ", draining" : "") + (node.eligible() ? "" : ", not eligible");
+    }
+
+    static String seenBy(Optional<String> node) {
+        return node.map(name -> ", seen by " + name).orElse("");
     }
 
     /** The size of a text in an HTML page. */

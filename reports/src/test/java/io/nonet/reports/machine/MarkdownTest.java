@@ -60,6 +60,17 @@ class MarkdownTest {
     }
 
     @Test
+    void namesAFaultOfAPassedRunThatEndedEarly() {
+        List<String> targets = List.of("consul-0/consul");
+        TestingRun run = new TestingRun()
+                .at(1, new Fault("f1 kill", "kill", targets, FaultStage.PROVED, Optional.empty()))
+                .at(5, new Fault("f1 kill", "kill", targets, FaultStage.HEALED, Optional.of(Fault.ENDED_EARLY)))
+                .at(6, new RunFinished(Verdict.PASSED, "every check held"));
+
+        assertThat(markdown(run)).contains("to at most 5", "The effect of f1 kill ended early");
+    }
+
+    @Test
     void saysHowManyLinesOfAFailureItLeavesOut() {
         Check failed = new Check("long", false, Optional.empty(), Optional.of("line\n".repeat(15)), Optional.empty());
 

@@ -28,6 +28,7 @@ import io.nonet.reports.model.Lane.Tone;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Ending;
+import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.Failure;
 import java.io.IOException;
 import java.io.RandomAccessFile;

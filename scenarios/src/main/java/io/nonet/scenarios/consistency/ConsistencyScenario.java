@@ -22,7 +22,7 @@ import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.RollingRestartScenario;
+import io.nonet.scenarios.RaftStory;
 import io.nonet.scenarios.consistency.Promise.Guarantee;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
@@ -63,7 +63,8 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
     @DisplayName("Consul keeps its consistency promises")
     @EnumSource
     void consulKeepsItsPromises(Disturbance disturbance) {
-        NodeSpec leader = leader(cluster.consulSystem());
+        RaftStory raft = RaftStory.consul(cluster, story);
+        NodeSpec leader = raft.leader();
         List<String> followers = names(without(leader, cluster.topology().consulServers()));
         RunningWorkload workload = Workload.REGISTER.start(cluster, random);
         try (workload) {
@@ -72,14 +73,14 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                     .fault(cluster.topology(), leader.name(), followers)
                     .ifPresentOrElse(
                             fault -> injectAndHeal("cause the fault: " + disturbance, fault, workload),
-                            () -> restartAll(workload));
+                            () -> restartAll(raft, workload));
             step("wait until the cluster is ready", () -> cluster.readiness().recover(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
         }
         History history = workload.history();
         measure("longest time without an acknowledged write", longestWriteGap(history), "s");
         for (Consistency mode : Consistency.values()) {
-            judge(Promise.of(mode, disturbance), history.only(keys(workload, mode)));
+            judge(new Promise(mode, disturbance), history.only(keys(workload, mode)));
         }
     }
 
@@ -95,10 +96,9 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
         }
     }
 
-    private void restartAll(RunningWorkload workload) {
+    private void restartAll(RaftStory raft, RunningWorkload workload) {
         long start = now();
-        new RollingRestartScenario(cluster, story)
-                .leaderLast(cluster.consulSystem(), (server, leader) -> restart(server, appliedIndex(leader)));
+        raft.leaderLast((server, leader) -> restart(raft, server, leader));
         long end = now();
         // These calls cannot be awaited: the restarts are over.
         for (Consistency mode : Consistency.values()) {
@@ -171,23 +171,14 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                 / 1e9;
     }
 
-    private void restart(NodeSpec server, long leaderIndex) {
+    private void restart(RaftStory raft, NodeSpec server, NodeSpec leader) {
+        long leaderIndex = raft.system().raft(leader).appliedIndex();
         ProcessFault fault = new ProcessFault(server.name(), Service.CONSUL, Action.RESTART);
         try (var restart = inject("restart the Consul agent of " + server.name(), fault)) {
             premise("the agent runs as a new process", restart::awaitEffect);
         }
-        // Autopilot checks only every few seconds, so its first report may be from before the restart. Neither the
-        // report nor this index proves that the server's state is up to date: Raft counts an entry as applied when
-        // it passes it on.
-        step(
-                "wait until " + server.name() + " has caught up",
-                await(server.name() + " caught up", RollingRestartScenario.CATCHES_UP),
-                () -> assertThat(appliedIndex(server)).isGreaterThanOrEqualTo(leaderIndex));
+        raft.awaitCaughtUp(server, leaderIndex);
         step("wait until all servers are healthy", () -> cluster.readiness().recover(READY_AGAIN));
-    }
-
-    private long appliedIndex(NodeSpec server) {
-        return cluster.consulSystem().raft(server).appliedIndex();
     }
 
     /** The faults of Consul's servers during which clients read and write. */

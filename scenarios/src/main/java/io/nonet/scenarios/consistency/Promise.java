@@ -9,14 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What Consul promises to clients that read in a consistency mode during a fault of its servers.
- *
- * @param guarantee what must hold
- * @param allowed what may still happen
- * @param sources where Consul's documentation says so, at least one
- */
-record Promise(Consistency mode, Disturbance disturbance, Guarantee guarantee, String allowed, List<Citation> sources) {
+/** What Consul promises to clients that read in a consistency mode during a fault of its servers. */
+record Promise(Consistency mode, Disturbance disturbance) {
     private static final String DOCUMENTATION = "https://github.com/hashicorp/consul/blob/v1.14.3/website/content/";
     private static final String MODES = DOCUMENTATION + "api-docs/features/consistency.mdx";
     private static final String CONSENSUS = DOCUMENTATION + "docs/architecture/consensus.mdx";
@@ -37,25 +31,40 @@ record Promise(Consistency mode, Disturbance disturbance, Guarantee guarantee, S
         LINEARIZABLE_WRITES
     }
 
-    /** The table of promises by mode. Writes are linearizable in every mode. */
-    static Promise of(Consistency mode, Disturbance disturbance) {
+    /** What must hold. Writes are linearizable in every mode. */
+    Guarantee guarantee() {
+        return mode == Consistency.CONSISTENT ? Guarantee.LINEARIZABLE : Guarantee.LINEARIZABLE_WRITES;
+    }
+
+    /** What may still happen. */
+    String allowed() {
+        return switch (mode) {
+            case CONSISTENT -> "reads fail while there is no leader that a majority confirms";
+            case DEFAULT -> "a leader that was replaced answers with old values until it steps down";
+            case STALE -> "any server answers with what it has, for as long as it is cut off, even without a leader";
+        };
+    }
+
+    /** Where Consul's documentation says so; the first one is about the mode. */
+    List<Citation> sources() {
+        List<Citation> sources = new ArrayList<>(sourcesOfMode());
+        sources.add(WRITES);
+        if (disturbance == Disturbance.ROLLING_RESTART) {
+            sources.add(RESTARTS);
+        }
+        return sources;
+    }
+
+    private List<Citation> sourcesOfMode() {
         return switch (mode) {
             case CONSISTENT ->
-                promise(
-                        mode,
-                        disturbance,
-                        Guarantee.LINEARIZABLE,
-                        "reads fail while there is no leader that a majority confirms",
+                List.of(
                         new Citation(MODES, "This mode is strongly consistent without caveats."),
                         new Citation(
                                 MODES,
                                 "It requires that a leader verify with a quorum of peers that it is still leader."));
             case DEFAULT ->
-                promise(
-                        mode,
-                        disturbance,
-                        Guarantee.LINEARIZABLE_WRITES,
-                        "a leader that was replaced answers with old values until it steps down",
+                List.of(
                         new Citation(
                                 MODES,
                                 "However, there is a small window in which a new leader may be elected during which the"
@@ -65,11 +74,7 @@ record Promise(Consistency mode, Disturbance disturbance, Guarantee guarantee, S
                                 "The time window of stale reads is also bounded since the leader will step down due to"
                                         + " the partition."));
             case STALE ->
-                promise(
-                        mode,
-                        disturbance,
-                        Guarantee.LINEARIZABLE_WRITES,
-                        "any server answers with what it has, for as long as it is cut off, even without a leader",
+                List.of(
                         new Citation(
                                 MODES,
                                 "This mode allows any server to handle the read regardless of whether it is the leader."),
@@ -78,16 +83,6 @@ record Promise(Consistency mode, Disturbance disturbance, Guarantee guarantee, S
                                 "Results are generally consistent to within 50 milliseconds of the leader, though there"
                                         + " is no upper limit on this staleness."));
         };
-    }
-
-    private static Promise promise(
-            Consistency mode, Disturbance disturbance, Guarantee guarantee, String allowed, Citation... sourcesOfMode) {
-        List<Citation> sources = new ArrayList<>(List.of(sourcesOfMode));
-        sources.add(WRITES);
-        if (disturbance == Disturbance.ROLLING_RESTART) {
-            sources.add(RESTARTS);
-        }
-        return new Promise(mode, disturbance, guarantee, allowed, sources);
     }
 
     /**
@@ -106,9 +101,9 @@ record Promise(Consistency mode, Disturbance disturbance, Guarantee guarantee, S
         return new Promised(
                 label(mode),
                 label(disturbance),
-                label(guarantee),
-                allowed,
-                sources.stream().map(Citation::toString).toList(),
+                label(guarantee()),
+                allowed(),
+                sources().stream().map(Citation::toString).toList(),
                 judged.ruling() == Ruling.OK,
                 seen);
     }

@@ -45,25 +45,16 @@ public record LostAgentScenario(Cluster cluster, Story story) implements Cluster
     @Test
     @DisplayName("services disappear and return with their Consul agent")
     void itsServicesGoAndReturnWithTheirAgent() {
-        List<NodeSpec> clients = clients();
-        NodeSpec lost = clients.get(0);
-        List<NodeSpec> others = without(lost, clients);
-        step(
-                "register an instance on each client",
-                () -> clients.forEach(
-                        client -> cluster.consul(client).services().register(ServiceRegistration.of(SERVICE, 7000))));
-        String session = step("take a lock from " + lost.name(), () -> lock(lost));
+        step("register an instance on each client", () -> clients()
+                .forEach(client -> cluster.consul(client).services().register(ServiceRegistration.of(SERVICE, 7000))));
+        String session = step("take a lock from " + victim().name(), () -> lock(victim()));
 
         try (var instances = Instances.follow(cluster.consul(), SERVICE, cluster.timeline())) {
-            premise("Consul lists all instances", () -> awaitListed(instances, clients, STARTED_WITHIN));
+            premise("Consul lists all instances", () -> awaitListed(instances, clients(), STARTED_WITHIN));
             long start = now();
-            try (var kill = kill(lost)) {
-                premise("the killed agent no longer answers", kill::awaitEffect);
-                Bound failure = failureSeen();
-                step(
-                        "wait until Consul lists the other instances only",
-                        () -> awaitListed(instances, others, failure.twice()));
-                measure("time-to-drop-dead-instance", since(kill.orderedAt()), failure);
+            try (var kill = killAgent()) {
+                awaitDropped(kill, instances);
+                measure("time-to-drop-dead-instance", since(kill.orderedAt()), failureSeen());
                 check("the session of the dead agent has ended", () -> assertThat(
                                 cluster.consul().sessions().info(session))
                         .isEmpty());
@@ -72,60 +63,67 @@ public record LostAgentScenario(Cluster cluster, Story story) implements Cluster
                         .isEmpty());
 
                 long ordered = now();
-                step("start the agent again", kill::heal);
-                step(
-                        "wait until Consul lists all instances again",
-                        () -> awaitListed(instances, clients, BACK.twice()));
+                startAgain(kill, instances);
                 measure("time-to-list-instance-again", since(ordered), BACK);
                 step("wait until the agent answers", kill::awaitHealed);
             }
-            check("Consul listed the other instances all the time", () -> assertThat(instances.fewestSince(start))
-                    .as("fewest instances that Consul listed")
-                    .isEqualTo(clients.size() - 1));
+            checkOthersStayedListed(instances, start);
         }
     }
 
     @Test
     @DisplayName("a job keeps running while its client has no Consul agent")
     void aJobLivesOnWithoutTheAgentOfItsClient() {
-        List<NodeSpec> clients = clients();
-        NodeSpec lost = clients.get(0);
-        List<NodeSpec> others = without(lost, clients);
         try (var workload = WorkloadStory.begin(cluster, story)) {
-            RunningJob web = workload.run("web", clients.size());
+            RunningJob web = workload.run("web", clients().size());
             Set<String> allocations = web.runningIds();
             try (var instances = Instances.follow(cluster.consul(), web.id(), cluster.timeline());
                     var traffic = workload.askFor(web.id())) {
-                premise("Consul lists all instances", () -> awaitListed(instances, clients, STARTED_WITHIN));
+                premise("Consul lists all instances", () -> awaitListed(instances, clients(), STARTED_WITHIN));
                 long start = now();
-                try (var kill = kill(lost)) {
-                    premise("the killed agent no longer answers", kill::awaitEffect);
-                    step(
-                            "wait until Consul lists the other instances only",
-                            () -> awaitListed(instances, others, failureSeen().twice()));
+                try (var kill = killAgent()) {
+                    awaitDropped(kill, instances);
                     workload.enoughAnswers("without the agent", traffic, now());
                     check("Nomad runs the same allocations", () -> assertThat(web.runningIds())
                             .isEqualTo(allocations));
-                    step("start the agent again", kill::heal);
-                    step(
-                            "wait until Consul lists all instances again",
-                            () -> awaitListed(instances, clients, BACK.twice()));
+                    startAgain(kill, instances);
                     step("wait until the agent answers", kill::awaitHealed);
                 }
                 workload.enoughAnswers("with the agent back", traffic, now());
                 workload.noneFailed(traffic);
-                check("Consul listed the other instances all the time", () -> assertThat(instances.fewestSince(start))
-                        .as("fewest instances that Consul listed")
-                        .isEqualTo(clients.size() - 1));
+                checkOthersStayedListed(instances, start);
             }
             check("Nomad runs the same allocations at the end", () -> assertThat(web.runningIds())
                     .isEqualTo(allocations));
         }
     }
 
-    private Injection kill(NodeSpec node) {
-        return inject(
-                "kill the Consul agent of " + node.name(), new ProcessFault(node.name(), Service.CONSUL, Action.KILL));
+    private NodeSpec victim() {
+        return clients().get(0);
+    }
+
+    private Injection killAgent() {
+        String node = victim().name();
+        return inject("kill the Consul agent of " + node, new ProcessFault(node, Service.CONSUL, Action.KILL));
+    }
+
+    private void awaitDropped(Injection kill, Instances instances) {
+        premise("the killed agent no longer answers", kill::awaitEffect);
+        step(
+                "wait until Consul lists the other instances only",
+                () -> awaitListed(
+                        instances, without(victim(), clients()), failureSeen().twice()));
+    }
+
+    private void startAgain(Injection kill, Instances instances) {
+        step("start the agent again", kill::heal);
+        step("wait until Consul lists all instances again", () -> awaitListed(instances, clients(), BACK.twice()));
+    }
+
+    private void checkOthersStayedListed(Instances instances, long since) {
+        check("Consul listed the other instances all the time", () -> assertThat(instances.fewestSince(since))
+                .as("fewest instances that Consul listed")
+                .isEqualTo(clients().size() - 1));
     }
 
     private String lock(NodeSpec node) {

@@ -51,7 +51,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
         step(
                 "wait until all allocations on " + node.name() + " have ended",
                 await("the end of all allocations", limit()),
-                () -> assertThat(running()).isEmpty());
+                () -> assertThat(running()).extracting(Allocation::name).isEmpty());
         measure("drain-reported-complete-early-by", (now() - over) / 1e9, "s");
     }
 

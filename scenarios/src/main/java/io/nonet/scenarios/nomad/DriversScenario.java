@@ -16,13 +16,15 @@ import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
  * The same task with the drivers {@code docker}, {@code exec} and {@code raw_exec}: isolation, logs, signals and limits.
  *
- * <p>The Docker image comes from no registry, see {@link #withImage}.
+ * <p>The Docker image comes from no registry, see {@link #loadImage}.
  */
 @NonetTest
 @Scenario(name = "drivers", summary = "Task drivers handle logs, signals, limits and isolation.", typicalSeconds = 27)
@@ -58,82 +60,88 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
     /** For each task of the driver {@code exec} Nomad copies the machine's /usr, which takes 13 s on two idle cores. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
+    /** Gives each client's Docker engine an image with bash and a few programs of the machine, which needs no registry. */
+    @BeforeEach
+    void loadImage() {
+        step("load an image into the Docker engine of each client", () -> onEachClient("bash", "-c", MAKE_IMAGE));
+    }
+
+    /** Each test must wait until its containers have ended: an image that a task still runs cannot be removed. */
+    @AfterEach
+    void removeImage() {
+        onEachClient("docker", "image", "rm", "--force", IMAGE);
+    }
+
     @Test
     @DisplayName("each driver isolates, logs and signals its task")
     void aTaskIsLoggedKeptApartAndSignalledAsItsDriverCan() {
-        withImage(() -> {
-            RunningJob job = run(shipped("drivers"));
-            EXPECTED_OUTPUT
-                    .keySet()
-                    .forEach(driver -> step(
-                            "wait until the " + driver + " task is ready",
-                            await("ready " + driver + " task", START_TIMEOUT),
-                            () -> assertThat(Task.of(job, driver).output()).contains(READY)));
-            EXPECTED_OUTPUT.forEach((driver, lines) -> {
-                Task task = Task.of(job, driver);
-                check("the " + driver + " task is isolated as expected", () -> assertThat(task.output())
-                        .isEqualTo(lines));
-                check("Nomad logs stderr of the " + driver + " task separately", () -> assertThat(task.errors())
-                        .containsExactly("a complaint"));
-            });
-            step("stop the job", () -> cluster.nomad().jobs().stop(job.id(), false));
-            awaitEnded(job);
-            EXPECTED_OUTPUT.keySet().forEach(driver -> {
-                Task task = Task.of(job, driver);
-                check("the " + driver + " task got its kill_signal", () -> assertThat(task.output())
-                        .endsWith("asked to end"));
-                check("Nomad reports the exit code of the " + driver + " task", () -> assertThat(task.exitCode())
-                        .isEqualTo(STOPPED_BY_SIGNAL));
-            });
+        RunningJob job = run(shipped("drivers"));
+        EXPECTED_OUTPUT
+                .keySet()
+                .forEach(driver -> step(
+                        "wait until the " + driver + " task is ready",
+                        await("ready " + driver + " task", START_TIMEOUT),
+                        () -> assertThat(Task.of(job, driver).output()).contains(READY)));
+        EXPECTED_OUTPUT.forEach((driver, lines) -> {
+            Task task = Task.of(job, driver);
+            check("the " + driver + " task is isolated as expected", () -> assertThat(task.output())
+                    .isEqualTo(lines));
+            check("Nomad logs stderr of the " + driver + " task separately", () -> assertThat(task.errors())
+                    .containsExactly("a complaint"));
+        });
+        step("stop the job", () -> cluster.nomad().jobs().stop(job.id(), false));
+        awaitEnded(job);
+        EXPECTED_OUTPUT.keySet().forEach(driver -> {
+            Task task = Task.of(job, driver);
+            check("the " + driver + " task got its kill_signal", () -> assertThat(task.output())
+                    .endsWith("asked to end"));
+            check("Nomad reports the exit code of the " + driver + " task", () -> assertThat(task.exitCode())
+                    .isEqualTo(STOPPED_BY_SIGNAL));
         });
     }
 
     @Test
     @DisplayName("a task that exceeds its memory limit is killed")
     void aTaskThatTakesMoreMemoryThanItsLimitIsKilled() {
-        withImage(() -> {
-            JobSpec job = shipped("greedy");
-            RunningJob withEnough = run(withMemory(job, ENOUGH_MEMORY));
-            RunningJob withTooLittle = run(job);
-            awaitEnded(withEnough);
-            awaitEnded(withTooLittle);
-            for (String driver : List.of("docker", "exec")) {
-                premise(
-                        "with enough memory the " + driver + " task succeeds",
-                        () -> assertThat(Task.of(withEnough, driver).exitCode()).isEqualTo("0"));
-                Task task = Task.of(withTooLittle, driver);
-                check(
-                        "with too little memory the " + driver + " task fails",
-                        () -> assertThat(task.allocation().clientStatus()).isEqualTo("failed"));
-                check("the " + driver + " task was killed", () -> assertThat(task.exitCode())
-                        .isEqualTo(KILLED));
-            }
-            // Nomad 1.4.3 does not report this for the driver exec: nomad issue 10570.
-            check("Nomad reports that the container ran out of memory", () -> assertThat(
-                            Task.of(withTooLittle, "docker").lastDetails("Terminated"))
-                    .containsEntry("oom_killed", "true"));
-        });
+        JobSpec job = shipped("greedy");
+        RunningJob withEnough = run(withMemory(job, ENOUGH_MEMORY));
+        RunningJob withTooLittle = run(job);
+        awaitEnded(withEnough);
+        awaitEnded(withTooLittle);
+        for (String driver : List.of("docker", "exec")) {
+            premise(
+                    "with enough memory the " + driver + " task succeeds",
+                    () -> assertThat(Task.of(withEnough, driver).exitCode()).isEqualTo("0"));
+            Task task = Task.of(withTooLittle, driver);
+            check(
+                    "with too little memory the " + driver + " task fails",
+                    () -> assertThat(task.allocation().clientStatus()).isEqualTo("failed"));
+            check("the " + driver + " task was killed", () -> assertThat(task.exitCode())
+                    .isEqualTo(KILLED));
+        }
+        // Nomad 1.4.3 does not report this for the driver exec: nomad issue 10570.
+        check("Nomad reports that the container ran out of memory", () -> assertThat(
+                        Task.of(withTooLittle, "docker").lastDetails("Terminated"))
+                .containsEntry("oom_killed", "true"));
     }
 
     @Test
     @DisplayName("a container cannot exceed its hard CPU limit")
     void aContainerThatSpinsIsHeldToItsHardLimitOfProcessorTime() {
-        withImage(() -> {
-            RunningJob spinning = run(shipped("spinning"));
-            awaitEnded(spinning);
-            Task limited = Task.of(spinning, "limited");
-            Node client =
-                    cluster.nomad().nodes().read(limited.allocation().nodeId()).orElseThrow();
-            double limit = hardLimit(client, spinning.spec());
-            double weighed = coresUsed(Task.of(spinning, "weighed"));
-            premise("without a hard limit the container uses more CPU", () -> assertThat(weighed)
-                    .isGreaterThan(2 * limit));
-            double held = coresUsed(limited);
-            measure("cpu-used-with-hard-limit", held, "cores");
-            check(
-                    "with a hard limit the container stays within it",
-                    () -> assertThat(held).isPositive().isLessThan(TOLERANCE * limit));
-        });
+        RunningJob spinning = run(shipped("spinning"));
+        awaitEnded(spinning);
+        Task limited = Task.of(spinning, "limited");
+        Node client =
+                cluster.nomad().nodes().read(limited.allocation().nodeId()).orElseThrow();
+        double limit = hardLimit(client, spinning.spec());
+        double weighed = coresUsed(Task.of(spinning, "weighed"));
+        premise("without a hard limit the container uses more CPU", () -> assertThat(weighed)
+                .isGreaterThan(2 * limit));
+        double held = coresUsed(limited);
+        measure("cpu-used-with-hard-limit", held, "cores");
+        check(
+                "with a hard limit the container stays within it",
+                () -> assertThat(held).isPositive().isLessThan(TOLERANCE * limit));
     }
 
     private void awaitEnded(RunningJob job) {
@@ -152,25 +160,6 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
                 group.withObject("/Tasks/0/Resources").put("MemoryMB", megabytes);
             }
         });
-    }
-
-    /**
-     * Runs an action while each client's Docker engine has the image {@code nonet/shell:1}. It contains bash and a few programs of the
-     * machine, so it needs no registry. All its containers must have ended when the action returns.
-     */
-    private void withImage(Runnable use) {
-        step("load an image into the Docker engine of each client", () -> onEachClient("bash", "-c", MAKE_IMAGE));
-        // A finally block would hide why a test failed: an image that a task still runs cannot be removed.
-        LoadedImage image = () -> onEachClient("docker", "image", "rm", "--force", IMAGE);
-        try (image) {
-            use.run();
-        }
-    }
-
-    /** Removes the image when it is closed. */
-    private interface LoadedImage extends AutoCloseable {
-        @Override
-        void close();
     }
 
     private void onEachClient(String... command) {

@@ -170,9 +170,9 @@ public enum JobDisturbance {
             NodeSpec leader = leader(system);
             List<NodeSpec> others = trial.without(leader, system.servers());
             trial.withFault(fault.apply(trial, leader), () -> {
-                trial.step(
-                        "wait until the other servers elect a leader", () -> await("another leader", RECOVERY_TIMEOUT)
-                                .until(() -> system.leader(others), successor -> !successor.equals(leader)));
+                trial.awaitCluster("wait until the other servers elect a leader", () -> await(
+                                "another leader", RECOVERY_TIMEOUT)
+                        .until(() -> system.leader(others).name(), successor -> !successor.equals(leader.name())));
                 trial.letClientsAsk();
             });
         };
@@ -210,7 +210,7 @@ public enum JobDisturbance {
     }
 
     private static void killTask(JobTrial trial) {
-        Task victim = Task.pickRunning(trial.job.nomad(), trial.job.running(), trial.random);
+        Task victim = Task.pickRunning(trial.job.nomad(), trial.targets(), trial.random);
         trial.hits(List.of(victim.allocation()));
         Optional<TaskState.Event> before = victim.reload().lastEvent("Terminated");
         trial.step("kill " + victim.description(), victim::kill);

@@ -1,6 +1,8 @@
 package io.nonet.scenarios.nomad;
 
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +25,7 @@ import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.ProblemAges;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
@@ -57,6 +60,7 @@ final class JobTrial implements ClusterStory {
     private final Story story;
     private final PlannedJob planned;
     private final Map<ServicePage, ServiceTraffic> traffic;
+    private final Optional<String> chosenService;
     private final long begin;
     /** The allocations that ran before the disturbance. */
     private final List<Allocation> before;
@@ -64,7 +68,7 @@ final class JobTrial implements ClusterStory {
     /** The services that are judged by their health: they get no requests, and were up before the disturbance. */
     private final Set<String> watched;
 
-    private final Outages outages = new Outages();
+    private final ProblemAges<String> outages = new ProblemAges<>();
 
     /** What shows that the disturbance took effect. */
     private Optional<String> evidence = Optional.empty();
@@ -73,14 +77,18 @@ final class JobTrial implements ClusterStory {
     /** When allocations were last missing or unhealthy, on the timeline; 0 if they never were. */
     private volatile long lastUnhealthy;
 
-    /** @param traffic the clients that request these pages all the time */
+    /**
+     * @param traffic the clients that request these pages all the time
+     * @param chosenService the service that disturbances aim at; empty for the whole job
+     */
     JobTrial(
             JobDisturbance disturbance,
             Story story,
             Random random,
             PlannedJob planned,
             RunningJob job,
-            Map<ServicePage, ServiceTraffic> traffic) {
+            Map<ServicePage, ServiceTraffic> traffic,
+            Optional<String> chosenService) {
         this.disturbance = disturbance;
         this.story = story;
         this.random = random;
@@ -88,9 +96,10 @@ final class JobTrial implements ClusterStory {
         this.job = job;
         this.count = planned.count();
         this.traffic = traffic;
+        this.chosenService = chosenService;
         this.begin = now();
         this.before = job.running();
-        this.watched = new HashSet<>(planned.servicesOutside(List.of()));
+        this.watched = new HashSet<>(planned.services());
         traffic.keySet().forEach(page -> watched.remove(page.service()));
         watched.removeAll(job.servicesDown());
     }
@@ -152,18 +161,32 @@ final class JobTrial implements ClusterStory {
         awaitReady();
     }
 
-    /** The client that runs most allocations of the job; picked at random among equals. */
+    /** A step that the job has no part in, such as an election. If it fails, the trial is inconclusive: the job is not to blame. */
+    void awaitCluster(String description, Runnable wait) {
+        Optional<String> soFar = evidence;
+        evidence = Optional.empty();
+        step(description, wait);
+        evidence = soFar;
+    }
+
+    /** The running allocations that a disturbance aims at: those of the service that the user chose, else all. */
+    List<Allocation> targets() {
+        return job.running().stream()
+                .filter(allocation -> chosenService
+                        .filter(planned.servicesOutside(List.of(allocation))::contains)
+                        .isEmpty())
+                .toList();
+    }
+
+    /** The client that runs most {@link #targets}; picked at random among equals. */
     NodeSpec busiestClient() {
-        List<String> nodes =
-                job.running().stream().map(Allocation::nodeName).sorted().toList();
-        assertThat(nodes).as("clients that run the job").isNotEmpty();
-        List<String> clients = nodes.stream().distinct().toList();
-        int most = clients.stream()
-                .mapToInt(client -> Collections.frequency(nodes, client))
-                .max()
-                .orElseThrow();
-        List<String> busiest = clients.stream()
-                .filter(client -> Collections.frequency(nodes, client) == most)
+        Map<String, Long> counts = targets().stream().collect(groupingBy(Allocation::nodeName, counting()));
+        assertThat(counts.keySet()).as("clients that run the job").isNotEmpty();
+        long most = Collections.max(counts.values());
+        List<String> busiest = counts.entrySet().stream()
+                .filter(client -> client.getValue() == most)
+                .map(Map.Entry::getKey)
+                .sorted()
                 .toList();
         NodeSpec client = cluster().topology().node(busiest.get(random.nextInt(busiest.size())));
         hits(job.runningOn(client));
@@ -187,6 +210,7 @@ final class JobTrial implements ClusterStory {
                 what,
                 () -> awaitWithCount(count, what, RECOVERY_TIMEOUT, Duration.ZERO, () -> assertThat(job.running())
                         .filteredOn(allocation -> !allocation.nodeName().equals(lost.name()))
+                        .extracting(Allocation::name)
                         .as("allocations on other clients than %s", lost.name())
                         .hasSize(count)));
     }
@@ -215,6 +239,11 @@ final class JobTrial implements ClusterStory {
     /** Waits until the whole job is healthy, and stays so until its checks would have noticed a failure. */
     static void awaitHealthy(RunningJob job, int count) {
         awaitHealthy(job, count, RECOVERY_TIMEOUT, new JobTimes(job.spec()).look(), () -> {});
+    }
+
+    /** The same for a job that starts, within its {@link #startLimit}. Ends the wait if {@code beforeEachCheck} throws. */
+    static void awaitStarted(RunningJob job, int count, Runnable beforeEachCheck) {
+        awaitHealthy(job, count, startLimit(job.spec()), new JobTimes(job.spec()).look(), beforeEachCheck);
     }
 
     /**
@@ -262,7 +291,7 @@ final class JobTrial implements ClusterStory {
         try {
             Set<String> down = new HashSet<>(job.servicesDown());
             down.retainAll(watched);
-            outages.saw(down, now());
+            outages.update(down, now());
         } catch (ClientException e) {
             // Not answered: unknown, so no change.
         }

@@ -67,7 +67,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         }
         RunningJob job = step("run job " + planned.spec().id() + " and wait until it is healthy", () -> {
             RunningJob started = RunningJob.run(cluster, planned.spec());
-            awaitHealthy(started, planned.count(), new JobTimes(started.spec()).look(), watch(started)::look);
+            JobTrial.awaitStarted(started, planned.count(), watch(started)::look);
             return started;
         });
         List<ServicePage> pages = planned.pages(Optional.empty(), Optional.empty());
@@ -163,9 +163,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                 "wait until the task or its replacement runs",
                 await("the task, or its replacement", JobTrial.RECOVERY_TIMEOUT),
                 () -> assertThat(isRestartedOrReplaced(victim)).isTrue());
-        check(
-                "the job is healthy again and stays so",
-                () -> awaitHealthy(job, count, new JobTimes(job.spec()).look(), () -> {}));
+        check("the job is healthy again and stays so", () -> JobTrial.awaitStarted(job, count, () -> {}));
     }
 
     /** Whether the task was started again, or Nomad replaces its allocation. */
@@ -189,10 +187,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         drain.begin();
         drain.awaitComplete();
         drain.end();
-        check("the job is healthy again", () -> awaitHealthy(job, count, Duration.ZERO, () -> {}));
-    }
-
-    private void awaitHealthy(RunningJob job, int count, Duration stableFor, Runnable beforeEachCheck) {
-        JobTrial.awaitHealthy(job, count, JobTrial.startLimit(job.spec()), stableFor, beforeEachCheck);
+        Duration limit = JobTrial.startLimit(job.spec());
+        check("the job is healthy again", () -> JobTrial.awaitHealthy(job, count, limit, Duration.ZERO, () -> {}));
     }
 }

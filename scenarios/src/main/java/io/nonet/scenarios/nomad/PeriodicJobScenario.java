@@ -13,7 +13,6 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
-import io.nonet.scenarios.ElectionBound;
 import io.nonet.scenarios.RaftStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadStory;
@@ -51,7 +50,7 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
             premise("it launched the job once", () -> assertThat(launches(nomad, job))
                     .hasSize(1));
             raft.awaitElection(leader, term, death);
-            Bound bound = nextLaunchBound();
+            Bound bound = nextLaunchBound(raft.electionTime());
             step("wait until the job is launched again", () -> awaitLaunches(nomad, job, 2, bound.twice()));
             measure("time-to-next-launch", since(death.orderedAt()), bound);
             check("the new leader goes on with the schedule", () -> awaitLaunches(nomad, job, 3, SOON));
@@ -80,8 +79,7 @@ public record PeriodicJobScenario(Cluster cluster, Story story) implements Batch
      * {@code restorePeriodicDispatcher} in {@code nomad/leader.go} of Nomad 1.6.1. So the interval adds nothing: it is shorter than an
      * election may take.
      */
-    private Bound nextLaunchBound() {
-        Bound election = ElectionBound.electionTime(cluster.topology().raftMultiplier());
+    private static Bound nextLaunchBound(Bound election) {
         return new Bound(election.limit() + 1, "s", election.formula() + " + 1 s to launch what was due meanwhile");
     }
 

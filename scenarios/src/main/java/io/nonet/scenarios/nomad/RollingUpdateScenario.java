@@ -21,6 +21,7 @@ import io.nonet.scenarios.workload.WorkloadStory;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
@@ -54,10 +55,10 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     @Test
     @DisplayName("a new version replaces the old one allocation by allocation")
     void aNewVersionTakesOverOneByOne() {
-        underTraffic(job -> job, (web, traffic) -> {
+        underTraffic(update -> {}, (web, traffic) -> {
             List<Allocation> old = web.running();
             step("submit version 1", () -> web.change(job -> job.withMeta("version", "2")));
-            awaitStatus(web, 1, "successful", UPDATE_TIMEOUT);
+            awaitSuccess(web, 1);
             checkOnlyVersionAnswers(traffic, "2");
             check(
                     "every old task shut down gracefully (exit code 0, not killed)",
@@ -68,7 +69,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     @Test
     @DisplayName("a canary runs beside the old version until it is promoted")
     void aCanaryIsTriedOutUntilItIsPromoted() {
-        underTraffic(job -> job.with(json -> json.withObject("/Update").put("Canary", 1)), (web, traffic) -> {
+        underTraffic(update -> update.put("Canary", 1), (web, traffic) -> {
             step("submit version 1", () -> web.change(job -> job.withMeta("version", "2")));
             Deployment deployment = awaitCanary(web, 1);
             long canary = now();
@@ -82,7 +83,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
                 assertThat(traffic.answersSince(canary, "version 2 ")).isPositive();
             });
             step("promote the canary", () -> cluster.nomad().deployments().promote(deployment.id()));
-            awaitStatus(web, 1, "successful", UPDATE_TIMEOUT);
+            awaitSuccess(web, 1);
             checkOnlyVersionAnswers(traffic, "2");
         });
     }
@@ -90,25 +91,22 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     @Test
     @DisplayName("a healthy canary is promoted automatically")
     void aHealthyCanaryPromotesItself() {
-        underTraffic(
-                job -> job.with(
-                        json -> json.withObject("/Update").put("Canary", 1).put("AutoPromote", true)),
-                (web, traffic) -> {
-                    step("submit version 1", () -> web.change(job -> job.withMeta("version", "2")));
-                    Deployment deployment = awaitStatus(web, 1, "successful", UPDATE_TIMEOUT);
-                    check(
-                            "Nomad promoted the canary automatically",
-                            () -> assertThat(deployment.groups().values()).allMatch(Deployment.Group::promoted));
-                    checkOnlyVersionAnswers(traffic, "2");
-                });
+        underTraffic(update -> update.put("Canary", 1).put("AutoPromote", true), (web, traffic) -> {
+            step("submit version 1", () -> web.change(job -> job.withMeta("version", "2")));
+            Deployment deployment = awaitSuccess(web, 1);
+            check(
+                    "Nomad promoted the canary automatically",
+                    () -> assertThat(deployment.groups().values()).allMatch(Deployment.Group::promoted));
+            checkOnlyVersionAnswers(traffic, "2");
+        });
     }
 
     @Test
     @DisplayName("a bad version is reverted to the last good one")
     void aBadVersionIsRevertedToTheLastGoodOne() {
-        underTraffic(job -> job.with(json -> json.withObject("/Update").put("AutoRevert", true)), (web, traffic) -> {
+        underTraffic(update -> update.put("AutoRevert", true), (web, traffic) -> {
             submitBadVersion(web, "submit version 1, whose health check fails", job -> job.withMeta("health", "500"));
-            awaitStatus(web, 2, "successful", UPDATE_TIMEOUT);
+            awaitSuccess(web, 2);
             checkOnlyVersionAnswers(traffic, "1");
             check("the bad version answered no request", () -> assertThat(traffic.answersSince(0, "version 2 "))
                     .isZero());
@@ -118,7 +116,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     @Test
     @DisplayName("the old version keeps serving while a new one is stuck")
     void aVersionThatGetsStuckIsGivenUpAndTheOldOneServes() {
-        underTraffic(job -> job, (web, traffic) -> {
+        underTraffic(update -> {}, (web, traffic) -> {
             String waits = "submit version 1, which waits for a Consul key that does not exist";
             submitBadVersion(web, waits, job -> job.with(RollingUpdateScenario::waitForMissingKey));
             check("the new version answered no request", () -> assertThat(traffic.answersSince(0, "version 2 "))
@@ -126,7 +124,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
             check("the remaining old allocations are still healthy", () -> assertThat(web.healthy())
                     .hasSize(COUNT - 1));
             step("revert the job to version 0", () -> cluster.nomad().jobs().revert(web.id(), 0));
-            awaitStatus(web, 2, "successful", UPDATE_TIMEOUT);
+            awaitSuccess(web, 2);
             checkOnlyVersionAnswers(traffic, "1");
         });
     }
@@ -142,18 +140,19 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
     /**
      * Runs the service, updates it while clients send requests, and checks that none failed.
      *
-     * @param setUp changes the job before its first version
-     * @param update submits new versions, and checks them
+     * @param setUp changes the job's {@code update} block before its first version
+     * @param rollOut submits new versions, and checks them
      */
-    private void underTraffic(UnaryOperator<JobSpec> setUp, BiConsumer<RunningJob, ServiceTraffic> update) {
+    private void underTraffic(Consumer<ObjectNode> setUp, BiConsumer<RunningJob, ServiceTraffic> rollOut) {
         try (var workload = WorkloadStory.begin(cluster, story)) {
-            RunningJob web = workload.run("web", setUp, COUNT);
+            RunningJob web =
+                    workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);
             // Nomad reverts to the last version whose deployment was successful.
-            awaitStatus(web, 0, "successful", UPDATE_TIMEOUT);
+            awaitSuccess(web, 0);
             try (var instances = Instances.followAtAgents(cluster, "web");
                     var traffic = workload.askFor("web")) {
                 long start = now();
-                update.accept(web, traffic);
+                rollOut.accept(web, traffic);
                 workload.awaitHealthy(web, COUNT);
                 workload.noMoreThanOneMissed(instances, COUNT, start);
                 workload.noneFailed(traffic);
@@ -186,6 +185,10 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
                 .filteredOn(one -> !one.isFailure() && one.startNanos() > over)
                 .hasSizeGreaterThan(WorkloadStory.ENOUGH_ANSWERS)
                 .allMatch(one -> one.body().startsWith(answer)));
+    }
+
+    private Deployment awaitSuccess(RunningJob job, long version) {
+        return awaitStatus(job, version, "successful", UPDATE_TIMEOUT);
     }
 
     private Deployment awaitStatus(RunningJob job, long version, String status, Duration limit) {

@@ -19,6 +19,7 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +53,9 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
         List<JobDisturbance> disturbances = JobDisturbance.chosen(System.getProperty("nonet.job.against", "")).stream()
                 .filter(disturbance -> disturbance.appliesTo(planned.spec()))
                 .toList();
+        Optional<String> service = Optional.ofNullable(System.getProperty("nonet.job.service"));
         List<ServicePage> pages = planned.pages(
-                Optional.ofNullable(System.getProperty("nonet.job.service")),
+                service,
                 Optional.ofNullable(System.getProperty("nonet.job.request"))
                         .map(get -> get.replaceFirst("^GET\\s+", "")));
         List<JobTried> results = new ArrayList<>();
@@ -70,7 +72,7 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
                     step(
                             "prepare the job for " + disturbance.label(),
                             () -> restartUnlessHealthy(job, planned.count()));
-                    JobTried result = new JobTrial(disturbance, story, random, planned, job, traffic).run();
+                    JobTried result = new JobTrial(disturbance, story, random, planned, job, traffic, service).run();
                     cluster.timeline().record(result);
                     results.add(result);
                 }
@@ -82,13 +84,28 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
     private RunningJob runAndAwaitHealthy(PlannedJob planned) {
         RunningJob job = run(planned.spec());
         StartWatch watch = new StartWatch(job, words -> step(words, () -> {}));
-        step("wait until the job is healthy", () -> awaitStarted(job, planned.count(), watch::look));
+        step("wait until the job is healthy", () -> JobTrial.awaitStarted(job, planned.count(), watch::look));
+        awaitDeploymentEnd(job);
         return job;
     }
 
-    private static void awaitStarted(RunningJob job, int count, Runnable beforeEachCheck) {
-        JobTrial.awaitHealthy(
-                job, count, JobTrial.startLimit(job.spec()), new JobTimes(job.spec()).look(), beforeEachCheck);
+    /**
+     * Waits until the deployment of a healthy job has ended. Until then Nomad does not replace the unknown tasks of an unreachable client
+     * ({@code updateByReschedulable} in {@code scheduler/reconcile_util.go} of Nomad 1.6.3), and the job would be blamed for it. Only warns
+     * if the deployment goes on, since one with {@code health_check = "manual"} waits for an operator.
+     */
+    private void awaitDeploymentEnd(RunningJob job) {
+        Duration limit = new JobTimes(job.spec()).minHealthyTime().plus(SOON);
+        step("wait until the job's deployment has ended", () -> {
+            try {
+                await("the end of the deployment", limit).until(() -> job.deployment()
+                        .filter(deployment -> deployment.status().equals("running"))
+                        .isEmpty());
+            } catch (ConditionTimeoutException e) {
+                story.warn(
+                        "The job's deployment has not ended. Nomad may not replace the tasks of an unreachable client during it.");
+            }
+        });
     }
 
     private void requireAnswers(ServicePage page, ServiceTraffic traffic) {
@@ -116,7 +133,8 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
                 return job.allocations().isEmpty();
             });
             RunningJob.run(cluster, job.spec());
-            awaitStarted(job, count, () -> {});
+            JobTrial.awaitStarted(job, count, () -> {});
+            awaitDeploymentEnd(job);
         }
     }
 

@@ -6,7 +6,6 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -71,6 +70,7 @@ public interface ClusterStory {
         story().measure(name, value, bound);
     }
 
+    /** A wait that checks every 25 ms until the limit, and ignores agents that do not answer; see {@link Polling#await}. */
     default ConditionFactory await(String alias, Duration limit) {
         return Polling.await(alias, limit);
     }
@@ -82,11 +82,6 @@ public interface ClusterStory {
     /** The links between a node and all others, for a network fault. */
     default Partition isolate(NodeSpec node) {
         return Partition.isolate(cluster().topology(), node.name());
-    }
-
-    /** Finds the leader that all servers of a system agree on, as a step. */
-    default NodeSpec leader(AgentSystem system) {
-        return step("find the leader that all servers agree on", () -> system.leader());
     }
 
     /** One of the jobs in this artifact, such as {@code web}. */

@@ -17,8 +17,11 @@ import java.util.function.Predicate;
 /**
  * Follows the healthy instances of a service by blocking queries to Consul.
  *
- * <p>While Consul does not answer, the last answer counts. Queries use the mode {@code consistent}, which a new leader answers only once it
- * has caught up: in mode {@code default} one that had just restarted was seen to report no instance. Safe for use by several threads.
+ * <p>While Consul does not answer, the last answer counts. Safe for use by several threads.
+ *
+ * <p>A server that has just restarted knows no instance until it has caught up. So queries use the mode {@code consistent}. But Consul's
+ * streaming backend serves those that wait for a change from any server, whatever their mode. So an answer with a lower index than the last
+ * one does not count; the next query does not wait, and goes to the leader.
  */
 public final class Instances implements AutoCloseable {
     /** {@link #close} waits for the query that is under way. */
@@ -63,8 +66,12 @@ public final class Instances implements AutoCloseable {
     private void poll() {
         try {
             Answer<List<ServiceInstance>> answer = consul.health().service(service, query);
+            boolean outdated = answer.metadata().index() < query.index();
             query = query.after(answer.metadata());
-            answers.put(timeline.nanos(), answer.value().stream().filter(passes).toList());
+            if (!outdated) {
+                answers.put(
+                        timeline.nanos(), answer.value().stream().filter(passes).toList());
+            }
         } catch (ClientException e) {
             // Agent or servers are down: clients go on with the last answer.
             query = BlockingQuery.starting(LONGEST_QUERY);

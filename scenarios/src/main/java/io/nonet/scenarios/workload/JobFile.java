@@ -204,6 +204,7 @@ public record JobFile(
         needs.nomadVariables().values().forEach(items -> values.addAll(items.values()));
         values.addAll(needs.dispatch().meta().values());
         needs.registry().proxy().ifPresent(values::add);
+        needs.registry().mirror().filter(address -> address.contains("@")).ifPresent(values::add);
         return values.stream()
                 .flatMap(String::lines)
                 .map(String::strip)

@@ -58,9 +58,17 @@ public record JobTimes(JobSpec spec) {
                         JobParts.groups(spec).stream()
                                 .filter(group ->
                                         group.findValues("Services").stream().allMatch(JsonNode::isEmpty))
-                                .map(group -> duration(group, "Update", "MinHealthyTime")
-                                        .orElse(MIN_HEALTHY_TIME)))
+                                .map(this::minHealthyTime))
                 .reduce(SHORTEST_STABLE_TIME, JobTimes::longer);
+    }
+
+    /** How long a deployment goes on after all allocations have become healthy: the longest {@code min_healthy_time} of {@code update}. */
+    public Duration minHealthyTime() {
+        return JobParts.groups(spec).stream().map(this::minHealthyTime).reduce(Duration.ZERO, JobTimes::longer);
+    }
+
+    private Duration minHealthyTime(JsonNode group) {
+        return duration(group, "Update", "MinHealthyTime").orElse(MIN_HEALTHY_TIME);
     }
 
     /** A duration from a block of the group, or else of the job. */

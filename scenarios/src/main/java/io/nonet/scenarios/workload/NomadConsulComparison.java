@@ -13,6 +13,7 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation;
@@ -50,13 +51,11 @@ public class NomadConsulComparison implements AutoCloseable {
     /** Delay of a refused update: {@code allocSyncRetryIntv} and up to as much again, {@code client/client.go} of Nomad 1.4.3. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2 * 5);
 
-    private static final Set<String> AGENTS_SERVICES = Set.of("consul", "nomad", "nomad-client");
-
     private final Cluster cluster;
     /** The last observation by the id of its allocation, node or deployment. */
     private final Map<String, Observation> lastRecorded = new HashMap<>();
 
-    private final MismatchAges ages = new MismatchAges();
+    private final ProblemAges<Mismatch> ages = new ProblemAges<>();
     private final JobServiceCache services = new JobServiceCache(this::spec);
     private final RepeatedWork polling;
     private final LongestGap gap;
@@ -175,7 +174,7 @@ public class NomadConsulComparison implements AutoCloseable {
     static List<ServiceInstance> tasksServices(Cluster cluster) {
         ConsulClient consul = cluster.consul();
         return consul.catalog().services().keySet().stream()
-                .filter(service -> !AGENTS_SERVICES.contains(service))
+                .filter(service -> !AgentSystem.OWN_SERVICES.contains(service))
                 .flatMap(service -> consul.health().service(service).stream())
                 .toList();
     }
@@ -197,12 +196,12 @@ public class NomadConsulComparison implements AutoCloseable {
 
     /** Mismatches that lasted longer than the bound, each with its duration. Should be empty. */
     public synchronized Map<String, Duration> mismatches() {
-        return ages.longerThan(bound());
+        return Mismatch.longerThan(bound(), ages);
     }
 
     /** The duration of the longest mismatch, without the time that checks need. */
     public synchronized Duration longestMismatch() {
-        return ages.longest();
+        return Mismatch.longest(ages);
     }
 
     /** Ends the comparison. Results stay available. */
@@ -239,44 +238,6 @@ public class NomadConsulComparison implements AutoCloseable {
             return specs.apply(allocation.jobId())
                     .filter(spec -> Objects.equals(spec.json().path("Version").asLong(), allocation.jobVersion()))
                     .map(JobService::allInConsul);
-        }
-    }
-
-    /** How long each mismatch has lasted. Not thread-safe. */
-    static final class MismatchAges {
-        private final Map<Mismatch, Long> since = new HashMap<>();
-        private final Map<Mismatch, Duration> longestAges = new LinkedHashMap<>();
-
-        /** Takes the current mismatches. Earlier ones that are not among them have ended. */
-        void update(Set<Mismatch> mismatches, long nanos) {
-            since.keySet().retainAll(mismatches);
-            for (Mismatch mismatch : mismatches) {
-                long first = since.computeIfAbsent(mismatch, key -> nanos);
-                longestAges.merge(mismatch, Duration.ofNanos(nanos - first), (a, b) -> a.compareTo(b) > 0 ? a : b);
-            }
-        }
-
-        /** Subtracts this time from the age of the current mismatches. */
-        void discount(Duration time) {
-            since.replaceAll((mismatch, first) -> first + time.toNanos());
-        }
-
-        /** Mismatches that lasted longer than a bound in seconds plus their extra time, each with its duration. */
-        Map<String, Duration> longerThan(Bound bound) {
-            Map<String, Duration> found = new LinkedHashMap<>();
-            longestAges.forEach((mismatch, age) -> {
-                if (age.minus(mismatch.extraTime()).toNanos() / 1e9 > bound.limit()) {
-                    found.put(mismatch.toString(), age);
-                }
-            });
-            return found;
-        }
-
-        /** The longest duration, without extra time; zero without mismatches. */
-        Duration longest() {
-            return longestAges.entrySet().stream()
-                    .map(mismatch -> mismatch.getValue().minus(mismatch.getKey().extraTime()))
-                    .reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
         }
     }
 
@@ -383,6 +344,24 @@ public class NomadConsulComparison implements AutoCloseable {
     record Mismatch(String subject, String disagreement, Duration extraTime) {
         Mismatch(String subject, String disagreement) {
             this(subject, disagreement, Duration.ZERO);
+        }
+
+        /** Mismatches that lasted longer than a bound in seconds plus their extra time, each with its duration. */
+        static Map<String, Duration> longerThan(Bound bound, ProblemAges<Mismatch> ages) {
+            Map<String, Duration> found = new LinkedHashMap<>();
+            ages.longest().forEach((mismatch, age) -> {
+                if (age.minus(mismatch.extraTime()).toNanos() / 1e9 > bound.limit()) {
+                    found.put(mismatch.toString(), age);
+                }
+            });
+            return found;
+        }
+
+        /** The longest duration, without extra time; zero without mismatches. */
+        static Duration longest(ProblemAges<Mismatch> ages) {
+            return ages.longest().entrySet().stream()
+                    .map(mismatch -> mismatch.getValue().minus(mismatch.getKey().extraTime()))
+                    .reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
         }
 
         @Override

@@ -439,22 +439,28 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
                 .sum();
     }
 
-    /** The names of the services that have instances, but none in these allocations. */
-    public List<String> servicesOutside(List<Allocation> allocations) {
-        Set<String> groups = allocations.stream().map(Allocation::taskGroup).collect(Collectors.toSet());
-        return services()
+    /** The names of the services that have instances, in Consul or in Nomad. */
+    public List<String> services() {
+        return registrations()
                 .map(JobService::name)
                 .distinct()
                 .filter(name -> instances(name) > 0)
+                .toList();
+    }
+
+    /** The names of the services that have instances, but none in these allocations. */
+    public List<String> servicesOutside(List<Allocation> allocations) {
+        Set<String> groups = allocations.stream().map(Allocation::taskGroup).collect(Collectors.toSet());
+        return services().stream()
                 .filter(name -> registrations(name).noneMatch(service -> groups.contains(service.group())))
                 .toList();
     }
 
     private Stream<JobService> registrations(String name) {
-        return services().filter(service -> service.name().equals(name));
+        return registrations().filter(service -> service.name().equals(name));
     }
 
-    private Stream<JobService> services() {
+    private Stream<JobService> registrations() {
         return Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream());
     }
 

@@ -205,7 +205,7 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
         Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
                 .map(JobService::name)
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<Allocation> allocations = allocations();
+        List<Allocation> allocations = inConsul.isEmpty() ? List.of() : allocations();
         inConsul.stream()
                 .filter(service -> hasPassingInstance(service, allocations))
                 .forEach(service -> down.remove(service.name()));

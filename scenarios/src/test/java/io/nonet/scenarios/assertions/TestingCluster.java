@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -21,8 +22,7 @@ import okhttp3.tls.HeldCertificate;
 
 /** A cluster of nine nodes whose agents are all one HTTPS server. It answers each path as told, and all others with 500. */
 public final class TestingCluster implements AutoCloseable {
-    private final Map<String, String> answers = new ConcurrentHashMap<>();
-    private final Map<String, String> refusals = new ConcurrentHashMap<>();
+    private final Map<String, Function<RecordedRequest, MockResponse>> answers = new ConcurrentHashMap<>();
     private final MockWebServer server = new MockWebServer();
     private final Cluster cluster;
 
@@ -42,12 +42,8 @@ public final class TestingCluster implements AutoCloseable {
         server.setDispatcher(new Dispatcher() {
             @Override
             public MockResponse dispatch(RecordedRequest request) {
-                String path = request.getUrl().encodedPath();
-                String answer = answers.get(path);
-                return new MockResponse.Builder()
-                        .code(answer == null ? 500 : 200)
-                        .body(answer == null ? refusals.getOrDefault(path, "No cluster leader") : answer)
-                        .build();
+                return answers.getOrDefault(request.getUrl().encodedPath(), any -> response(500, "No cluster leader"))
+                        .apply(request);
             }
         });
         try {
@@ -59,15 +55,22 @@ public final class TestingCluster implements AutoCloseable {
 
     /** Sets the answer for this path. */
     public TestingCluster answers(String path, String json) {
-        answers.put(path, json);
+        return answers(path, any -> response(200, json));
+    }
+
+    /** Sets what answers each request for this path. */
+    public TestingCluster answers(String path, Function<RecordedRequest, MockResponse> answer) {
+        answers.put(path, answer);
         return this;
     }
 
     /** Sets the message that this path returns with status 500. */
     public TestingCluster refuses(String path, String message) {
-        answers.remove(path);
-        refusals.put(path, message);
-        return this;
+        return answers(path, any -> response(500, message));
+    }
+
+    private static MockResponse response(int status, String body) {
+        return new MockResponse.Builder().code(status).body(body).build();
     }
 
     public Cluster cluster() {

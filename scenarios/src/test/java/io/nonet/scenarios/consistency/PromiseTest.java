@@ -35,7 +35,7 @@ class PromiseTest {
 
     private static List<Promise> table() {
         return Arrays.stream(Disturbance.values())
-                .flatMap(disturbance -> Arrays.stream(Consistency.values()).map(mode -> Promise.of(mode, disturbance)))
+                .flatMap(disturbance -> Arrays.stream(Consistency.values()).map(mode -> new Promise(mode, disturbance)))
                 .toList();
     }
 }

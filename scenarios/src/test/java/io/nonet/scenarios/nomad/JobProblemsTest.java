@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.scenarios.nomad.JobProblems.Requests;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ProblemAges;
 import io.nonet.scenarios.workload.ServicePage;
 import java.time.Duration;
 import java.util.List;
@@ -53,13 +54,13 @@ class JobProblemsTest {
 
     @Test
     void judgesAServiceWithoutRequestsByItsLongestOutage() {
-        Outages outages = new Outages();
+        ProblemAges<String> outages = new ProblemAges<>();
         List<String> down = List.of("", "api db", "db", "api db", "db", "db", "db", "db", "", "db");
         for (int second = 0; second < down.size(); second++) {
             Set<String> names = down.get(second).isEmpty()
                     ? Set.of()
                     : Set.of(down.get(second).split(" "));
-            outages.saw(names, Duration.ofSeconds(second).toNanos());
+            outages.update(names, Duration.ofSeconds(second).toNanos());
         }
 
         assertThat(new JobProblems(JobDisturbance.KILLED_TASK, List.of(), outages.longest(), false, List.of())

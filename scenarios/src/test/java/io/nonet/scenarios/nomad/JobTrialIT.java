@@ -14,6 +14,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -72,7 +73,9 @@ class JobTrialIT {
             var traffic = all.start(planned.pages(), page -> ServiceTraffic.discovering(cluster, page.service()));
             await("answers", SOON).until(() -> traffic.values().stream().allMatch(one -> one.answersSince(0) > 0));
 
-            JobTried tried = new JobTrial(JobDisturbance.ROLLING_UPDATE, story, random, planned, job, traffic).run();
+            JobTried tried = new JobTrial(
+                            JobDisturbance.ROLLING_UPDATE, story, random, planned, job, traffic, Optional.empty())
+                    .run();
 
             assertThat(tried.verdict()).isEqualTo(Verdict.FAILED);
             assertThat(tried.reason())

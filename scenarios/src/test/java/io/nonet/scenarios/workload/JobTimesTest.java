@@ -16,6 +16,15 @@ class JobTimesTest {
     }
 
     @Test
+    void takesTheLongestMinHealthyTimeOrNomadsDefault() {
+        String quick = "{'Name': 'a', 'Update': {'MinHealthyTime': 1000000000}}";
+        String slow = "{'Name': 'b', 'Update': {'MinHealthyTime': 30000000000}}";
+
+        assertThat(times(quick + ", " + slow).minHealthyTime()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(times(quick + ", {'Name': 'c'}").minHealthyTime()).isEqualTo(Duration.ofSeconds(10));
+    }
+
+    @Test
     void multipliesTheDrainDeadlineByTheAllocations() {
         JobTimes times = times("{'Name': 'web', 'Migrate': {'HealthyDeadline': 90000000000}}");
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.workload.NomadConsulComparison.Mismatch;
-import io.nonet.scenarios.workload.NomadConsulComparison.MismatchAges;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,15 +12,15 @@ class MismatchAgesTest {
     private static final Mismatch ORPHAN = new Mismatch("service web on nomad-client-0", "passes in Consul");
     private static final Bound TWO_SECONDS = new Bound(2, "s", "2 s");
 
-    private final MismatchAges ages = new MismatchAges();
+    private final ProblemAges<Mismatch> ages = new ProblemAges<>();
 
     @Test
     void listsAMismatchThatLastedTooLong() {
         ages.update(Set.of(ORPHAN), 0);
         ages.update(Set.of(ORPHAN), seconds(3));
 
-        assertThat(ages.longerThan(TWO_SECONDS)).containsEntry(ORPHAN.toString(), Duration.ofSeconds(3));
-        assertThat(ages.longest()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).containsEntry(ORPHAN.toString(), Duration.ofSeconds(3));
+        assertThat(Mismatch.longest(ages)).isEqualTo(Duration.ofSeconds(3));
     }
 
     @Test
@@ -31,8 +30,8 @@ class MismatchAgesTest {
         ages.update(Set.of(ORPHAN), seconds(4));
         ages.update(Set.of(ORPHAN), seconds(5));
 
-        assertThat(ages.longerThan(TWO_SECONDS)).isEmpty();
-        assertThat(ages.longest()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).isEmpty();
+        assertThat(Mismatch.longest(ages)).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
@@ -40,12 +39,12 @@ class MismatchAgesTest {
         ages.update(Set.of(ORPHAN), 0);
         ages.discount(Duration.ofSeconds(20));
         ages.update(Set.of(ORPHAN), seconds(22));
-        assertThat(ages.longerThan(TWO_SECONDS)).isEmpty();
-        assertThat(ages.longest()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).isEmpty();
+        assertThat(Mismatch.longest(ages)).isEqualTo(Duration.ofSeconds(2));
 
         ages.discount(Duration.ofSeconds(10));
         ages.update(Set.of(ORPHAN), seconds(33));
-        assertThat(ages.longerThan(TWO_SECONDS)).containsEntry(ORPHAN.toString(), Duration.ofSeconds(3));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).containsEntry(ORPHAN.toString(), Duration.ofSeconds(3));
     }
 
     @Test
@@ -54,7 +53,7 @@ class MismatchAgesTest {
         ages.update(Set.of(ORPHAN), seconds(3));
         ages.update(Set.of(), seconds(4));
 
-        assertThat(ages.longerThan(TWO_SECONDS)).hasSize(1);
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).hasSize(1);
     }
 
     @Test
@@ -62,11 +61,11 @@ class MismatchAgesTest {
         Mismatch unchecked = new Mismatch("service web on nomad-client-0", "passes in Consul", Duration.ofSeconds(10));
         ages.update(Set.of(unchecked), 0);
         ages.update(Set.of(unchecked), seconds(11));
-        assertThat(ages.longerThan(TWO_SECONDS)).isEmpty();
-        assertThat(ages.longest()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).isEmpty();
+        assertThat(Mismatch.longest(ages)).isEqualTo(Duration.ofSeconds(1));
 
         ages.update(Set.of(unchecked), seconds(13));
-        assertThat(ages.longerThan(TWO_SECONDS)).containsEntry(unchecked.toString(), Duration.ofSeconds(13));
+        assertThat(Mismatch.longerThan(TWO_SECONDS, ages)).containsEntry(unchecked.toString(), Duration.ofSeconds(13));
     }
 
     private static long seconds(long seconds) {

@@ -143,6 +143,7 @@ class PlannedJobTest {
         PlannedJob planned = new PlannedJob(spec, Map.of("web", 1, "off", 0));
 
         assertThat(planned.warnings(List.of())).singleElement().asString().contains("service shop");
+        assertThat(planned.services()).containsExactly("shop");
         assertThat(planned.servicesOutside(List.of())).containsExactly("shop");
     }
 

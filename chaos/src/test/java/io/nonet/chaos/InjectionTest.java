@@ -1,0 +1,68 @@
+package io.nonet.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InjectionTest {
+    private static final Fault POWER_CUT = new MachineFault("consul-0");
+
+    private final TestingFaults faults = new TestingFaults();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void faultThatAnotherProcessHealedHasEndedEarly() {
+        Cluster cluster = TestingCluster.in(folder).cluster();
+        Chaos ofAnotherProcess = faults.on(TestingCluster.in(folder).cluster());
+
+        try (Injection injection = faults.on(cluster).inject(POWER_CUT)) {
+            ofAnotherProcess.injection(injection.id()).orElseThrow().heal();
+            injection.heal();
+        }
+
+        assertThat(healings(cluster)).containsExactly(Observation.Fault.ENDED_EARLY);
+    }
+
+    @Test
+    void faultThatThisRunHealedInAnotherWayIsRecordedOnce() {
+        Cluster cluster = TestingCluster.in(folder).cluster();
+        Chaos chaos = faults.on(cluster);
+
+        try (Injection injection = chaos.inject(POWER_CUT)) {
+            chaos.injection(injection.id()).orElseThrow().heal();
+        }
+
+        assertThat(healings(cluster)).containsExactly("healed");
+    }
+
+    @Test
+    void leavesAFaultWithItsIdInALaterClusterAlone() {
+        Chaos chaos = faults.on(TestingCluster.in(folder).cluster());
+        Injection old = chaos.inject(POWER_CUT);
+        ActiveFault later = new ActiveFault(old.id(), POWER_CUT, Instant.MAX, Optional.empty());
+        chaos.journal.write(List.of(later));
+
+        assertThat(old.isActive()).isFalse();
+        old.heal();
+
+        assertThat(chaos.active()).containsExactly(later);
+        assertThat(faults.calls()).containsExactly("inject machine-down");
+    }
+
+    private static List<String> healings(Cluster cluster) {
+        return cluster.timeline().snapshot().values(Observation.Fault.class).stream()
+                .filter(fault -> fault.stage() == FaultStage.HEALED)
+                .map(fault -> fault.detail().orElseThrow())
+                .toList();
+    }
+}

@@ -1,0 +1,93 @@
+package io.nonet.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.nonet.junit.NonetCluster;
+import io.nonet.observe.Observation.RunFinished;
+import io.nonet.observe.RunFileReader;
+import io.nonet.observe.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
+
+/** The run of a {@link NonetCluster} has the verdict of its own tests. */
+class NonetClusterVerdictIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void runOfASharedClusterFailsIfOneOfItsTestsFails() throws IOException {
+        List<Path> runs = run(Shared.class);
+
+        assertThat(runs).map(NonetClusterVerdictIT::end).containsExactly(new RunFinished(Verdict.FAILED, "on purpose"));
+        assertThat(runs.get(0).resolve("run.json")).content().contains("test fails()");
+        assertThat(runs.get(0).resolve("nodes")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void failureDoesNotCountForTheNextStart() throws IOException {
+        assertThat(run(Restarted.class)).map(run -> end(run).verdict()).containsExactly(Verdict.FAILED, Verdict.PASSED);
+    }
+
+    /** Runs tests that fail on purpose, and returns their runs in order. Their own folder keeps them out of the build's report. */
+    private List<Path> run(Class<?> tests) throws IOException {
+        Path runs = folder.resolve("runs");
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("nonet.runs", runs.toString());
+        try {
+            LauncherFactory.create()
+                    .execute(LauncherDiscoveryRequestBuilder.request()
+                            .selectors(selectClass(tests))
+                            .build());
+        } finally {
+            System.setProperties(before);
+        }
+        try (Stream<Path> found = Files.list(runs)) {
+            return found.filter(run -> !run.endsWith("latest")).sorted().toList();
+        }
+    }
+
+    private static RunFinished end(Path run) {
+        return RunFileReader.read(run.resolve("run.json"))
+                .observations()
+                .finished()
+                .orElseThrow();
+    }
+
+    /** Maven does not run this class and its subclasses. */
+    @Testcontainers
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    abstract static class FailsThenPasses {
+        @Test
+        void fails() {
+            throw new AssertionError("on purpose");
+        }
+
+        @Test
+        void passes() {}
+    }
+
+    static class Shared extends FailsThenPasses {
+        @Container
+        static final NonetCluster NONET = NonetCluster.of(SmallTopology.WITHOUT_CLIENTS);
+    }
+
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class Restarted extends FailsThenPasses {
+        @Container
+        final NonetCluster nonet = NonetCluster.of(SmallTopology.WITHOUT_CLIENTS);
+    }
+}
