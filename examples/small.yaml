@@ -6,7 +6,7 @@ region: global
 raft-multiplier: 1          # 1 to 10; 1 elects leaders fastest, 10 tolerates the slowest hosts
 versions:
   consul: 1.14.3
-  nomad: 1.6.1
+  nomad: 1.6.3
 consul-servers: 1           # 1, 3 or 5
 nomad-servers: 1            # 1, 3 or 5
 nomad-clients: 1            # 0 to 50

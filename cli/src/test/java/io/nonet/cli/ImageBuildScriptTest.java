@@ -71,7 +71,7 @@ class ImageBuildScriptTest {
         scripts.standIn("docker", DOCKER);
         site = new ReleaseSite();
         site.publishArchive("consul", "1.14.3", "linux_riscv64");
-        site.publishArchive("nomad", "1.6.1", "linux_riscv64");
+        site.publishArchive("nomad", "1.6.3", "linux_riscv64");
         site.publishArchive("consul-template", "0.30.0", "linux_riscv64");
         site.publishArchive("nomad", "1.98.7", "linux_riscv64");
         site.publish("/v2.12.0/", "toxiproxy-server-linux-riscv64", "checksums.txt", new byte[] {1});
@@ -90,7 +90,7 @@ class ImageBuildScriptTest {
         assertThat(scripts.calls())
                 .contains(
                         "./binaries/opt/consul/1.14.3/consul",
-                        "./binaries/opt/nomad/1.6.1/nomad",
+                        "./binaries/opt/nomad/1.6.3/nomad",
                         "./binaries/usr/local/bin/consul-template",
                         "./binaries/usr/local/bin/fabio",
                         "./binaries/usr/local/bin/toxiproxy-cli",
@@ -118,12 +118,12 @@ class ImageBuildScriptTest {
 
     @Test
     void needsGoOnlyIfAProgramCannotBeDownloaded() throws Exception {
-        site.remove("/nomad/1.6.1/nomad_1.6.1_SHA256SUMS");
+        site.remove("/nomad/1.6.3/nomad_1.6.3_SHA256SUMS");
         assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said())
                 .contains(
-                        "Go is not installed. nomad 1.6.1 has to be built from source, since http",
-                        "nomad_1.6.1_SHA256SUMS cannot be downloaded",
+                        "Go is not installed. nomad 1.6.3 has to be built from source, since http",
+                        "nomad_1.6.3_SHA256SUMS cannot be downloaded",
                         "install Go 1.23 or newer");
     }
 

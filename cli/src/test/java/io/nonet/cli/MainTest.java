@@ -103,7 +103,7 @@ class MainTest {
     @Test
     void showsVersions() {
         assertThat(run("--version")).isEqualTo(ExitCode.OK);
-        assertThat(terminal.printed()).contains("nonet ", "Consul 1.14.3", "Nomad 1.6.1");
+        assertThat(terminal.printed()).contains("nonet ", "Consul 1.14.3", "Nomad 1.6.3");
     }
 
     @Test
@@ -182,14 +182,14 @@ class MainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             leader-election --system nomad                          | 64 | expected with scenario rolling-upgrade only
-            rolling-upgrade --to 1.6.1                              | 64 | --from, --to: expected with --system consul or
+            rolling-upgrade --to 1.6.3                              | 64 | --from, --to: expected with --system consul or
             rolling-upgrade --system vault                          | 64 | '--system'
             rolling-upgrade --system nomad --from old               | 64 | --from: expected a version such as 1.14.3
-            rolling-upgrade --system nomad --from 1.6.1             | 64 | --to: expected another version than 1.6.1
-            rolling-upgrade --system nomad --from 1.6.1 --to 1.4.3  | 3  | HashiCorp does not support downgrades
+            rolling-upgrade --system nomad --from 1.6.3             | 64 | --to: expected another version than 1.6.3
+            rolling-upgrade --system nomad --from 1.6.3 --to 1.4.3  | 3  | HashiCorp does not support downgrades
             rolling-upgrade --system nomad --from 1.5.6 --to 1.9.4  | 3  | refuse clients older than 1.6
             rolling-upgrade --system nomad --from 1.8.4 --to 1.9.2  | 3  | Nomad 1.9.2 can lose all
-            rolling-upgrade --system nomad --from 1.4.3 --to 1.6.1  | 3  | neighbouring minor versions only
+            rolling-upgrade --system nomad --from 1.4.3 --to 1.6.3  | 3  | neighbouring minor versions only
             """)
     void checksTheUpgradeOfAScenarioBeforeItRuns(String words, int code, String expected) {
         assertThat(run(("scenario run " + words).split(" +"))).isEqualTo(code);

@@ -51,14 +51,14 @@ class MatrixScriptTest {
 
     @Test
     void continuesAfterAFailureAndEndsWithATable() throws Exception {
-        assertThat(matrix("1.13.9/1.4.3", "1.14.3/1.6.1")).isEqualTo(ExitCode.FAILED);
+        assertThat(matrix("1.13.9/1.4.3", "1.14.3/1.6.3")).isEqualTo(ExitCode.FAILED);
         assertThat(scripts.calls())
                 .hasSize(6)
                 .contains(
                         "scenario run good --consul 1.13.9 --nomad 1.4.3",
-                        "scenario run bad --consul 1.14.3 --nomad 1.6.1");
+                        "scenario run bad --consul 1.14.3 --nomad 1.6.3");
         assertThat(scripts.said())
-                .containsPattern("SCENARIO +1.13.9/1.4.3 +1.14.3/1.6.1")
+                .containsPattern("SCENARIO +1.13.9/1.4.3 +1.14.3/1.6.3")
                 .containsPattern("good +passed \\d+ s +passed \\d+ s")
                 .containsPattern("bad +FAILED \\d+ s +passed \\d+ s")
                 .containsPattern("newer +- +passed \\d+ s");
@@ -71,7 +71,7 @@ class MatrixScriptTest {
                 .containsExactly(
                         "scenario run good --consul 1.13.9 --nomad 1.4.3",
                         "scenario run good --consul 1.14.3 --nomad 1.5.6",
-                        "scenario run good --consul 1.14.3 --nomad 1.6.1");
+                        "scenario run good --consul 1.14.3 --nomad 1.6.3");
     }
 
     @Test
@@ -81,13 +81,13 @@ class MatrixScriptTest {
                     bash -c 'trap "echo removed >>\"$CALLS\"; exit 143" TERM; kill -INT $0; while :; do sleep 0.1; done' $PPID
                 fi
                 """);
-        assertThat(matrix("1.14.3/1.6.1", "good", "bad", "newer")).isEqualTo(130);
+        assertThat(matrix("1.14.3/1.6.3", "good", "bad", "newer")).isEqualTo(130);
         assertThat(scripts.calls()).hasSize(3).endsWith("removed");
         assertThat(scripts.said()).containsPattern("good +passed").doesNotContain("newer:");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nothing", "upgrade", "1.14.3", "1.14.3/", "1.14/1.6", "1.14.3/1.6.1/1.5.6", "--fast"})
+    @ValueSource(strings = {"nothing", "upgrade", "1.14.3", "1.14.3/", "1.14/1.6", "1.14.3/1.6.3/1.5.6", "--fast"})
     void refusesWrongInput(String argument) throws Exception {
         assertThat(matrix(argument)).isEqualTo(ExitCode.USAGE);
         assertThat(scripts.calls()).isEmpty();

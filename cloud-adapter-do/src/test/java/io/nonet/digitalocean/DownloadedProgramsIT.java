@@ -94,7 +94,7 @@ class DownloadedProgramsIT {
         programs.install(machine, SMALL);
         assertThat(machine.exec(LIMIT, List.of("/opt/consul/1.14.3/consul")).stdout())
                 .isEqualTo("I am consul\n");
-        assertThat(machine.exec(LIMIT, List.of("/opt/nomad/1.6.1/nomad")).stdout())
+        assertThat(machine.exec(LIMIT, List.of("/opt/nomad/1.6.3/nomad")).stdout())
                 .isEqualTo("I am nomad\n");
         assertThat(machine.exec(LIMIT, List.of("toxiproxy-server")).stdout()).isEqualTo("I am toxiproxy\n");
 
@@ -118,7 +118,7 @@ class DownloadedProgramsIT {
         machine.powerOff();
         assertThat(machine.isUp()).isFalse();
         machine.powerOn();
-        assertThat(machine.exec(LIMIT, List.of("/opt/nomad/1.6.1/nomad")).stdout())
+        assertThat(machine.exec(LIMIT, List.of("/opt/nomad/1.6.3/nomad")).stdout())
                 .isEqualTo("I am nomad\n");
     }
 
@@ -127,7 +127,7 @@ class DownloadedProgramsIT {
         byte[] nomad = zip("nomad", "echo I am nomad");
         byte[] toxiproxy = "#!/bin/sh\necho I am toxiproxy\n".getBytes(UTF_8);
         put("/consul/1.14.3/", "consul_1.14.3_linux_amd64.zip", consul, "consul_1.14.3_SHA256SUMS");
-        put("/nomad/1.6.1/", "nomad_1.6.1_linux_amd64.zip", nomad, "nomad_1.6.1_SHA256SUMS");
+        put("/nomad/1.6.3/", "nomad_1.6.3_linux_amd64.zip", nomad, "nomad_1.6.3_SHA256SUMS");
         put("/v2.12.0/", "toxiproxy-server-linux-amd64", toxiproxy, "checksums.txt");
     }
 

@@ -79,12 +79,12 @@ class RunSettingsTest {
     @Test
     void versionsForAScenarioOverrideItsOwn() {
         properties.setProperty("nonet.nomad", "1.5.6");
-        properties.setProperty("nonet.nomad.some-name", "1.6.1");
+        properties.setProperty("nonet.nomad.some-name", "1.6.3");
         RunSettings settings = RunSettings.of(properties);
         Topology older = Topology.nineNodes().withVersions(new Versions("1.13.9", "1.4.3"));
 
         assertThat(settings.withVersions(SomeScenario.class, older, Set.of()).versions())
-                .isEqualTo(new Versions("1.13.9", "1.6.1"));
+                .isEqualTo(new Versions("1.13.9", "1.6.3"));
         assertThat(settings.withVersions(String.class, older, Set.of())).isEqualTo(older);
     }
 

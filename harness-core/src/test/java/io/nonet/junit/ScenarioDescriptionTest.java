@@ -29,7 +29,7 @@ class ScenarioDescriptionTest {
 
     @Test
     void checksEachNodeThatRunsTheAgent() {
-        Topology mixed = nineNodes("1.6.1").withVersion(Agent.NOMAD, "nomad-client-1=1.4.3");
+        Topology mixed = nineNodes("1.6.3").withVersion(Agent.NOMAD, "nomad-client-1=1.4.3");
         assertThatThrownBy(() -> ranged.requireVersions(mixed)).hasMessageContaining("found 1.4.3");
     }
 

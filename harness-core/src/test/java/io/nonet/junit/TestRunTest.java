@@ -36,7 +36,7 @@ class TestRunTest {
         assertThat(recorded.started().name()).isEqualTo("SomeTest-works");
         assertThat(recorded.started().nodes()).hasSize(9);
         assertThat(recorded.started().versions())
-                .containsEntry("nomad", "1.6.1")
+                .containsEntry("nomad", "1.6.3")
                 .containsEntry("consul", "1.14.3");
         assertThat(recorded.started().images()).containsEntry("nonet/machine", "sha256:1");
         assertThat(recorded.started().command()).isEqualTo("mvn it");

@@ -38,6 +38,7 @@ public record Release(Agent agent, String version, Standing standing, String rem
             new Release(NOMAD, "1.4.3", Standing.TESTED, ""),
             new Release(NOMAD, "1.5.6", Standing.TESTED, ""),
             new Release(NOMAD, "1.6.1", Standing.TESTED, ""),
+            new Release(NOMAD, "1.6.3", Standing.TESTED, ""),
             doubtful(CONSUL, "1.19.0", "gives wrong answers to some DNS queries for SRV records"),
             doubtful(CONSUL, "1.19.1", "gives wrong answers to some DNS queries for SRV records"),
             doubtful(CONSUL, "1.21.5", "refuses keys with a space, a colon or a percent sign"),

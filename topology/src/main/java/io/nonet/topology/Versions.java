@@ -15,7 +15,7 @@ public record Versions(String consul, String nomad) {
     private static final Pattern SEMANTIC_VERSION = Pattern.compile(
             NUMBER + "\\." + NUMBER + "\\." + NUMBER + "(-[0-9A-Za-z.-]{1,40})?(\\+[0-9A-Za-z.-]{1,40})?");
 
-    public static final Versions DEFAULT = new Versions("1.14.3", "1.6.1");
+    public static final Versions DEFAULT = new Versions("1.14.3", "1.6.3");
 
     /** @throws TopologyException if one is not a semantic version; whether it is available is not checked */
     public Versions {

@@ -40,7 +40,7 @@ class ReleaseTest {
         assertThat(List.of(Release.of(Agent.NOMAD, "1.9.0"), Release.of(Agent.CONSUL, "1.20.0")))
                 .allSatisfy(release -> assertThat(release.warning().orElseThrow())
                         .endsWith("limits on the time of elections were checked without it."));
-        assertThat(Release.of(Agent.NOMAD, "1.8.4").warning().orElseThrow()).endsWith("1.6.1.");
+        assertThat(Release.of(Agent.NOMAD, "1.8.4").warning().orElseThrow()).endsWith("1.6.1, 1.6.3.");
     }
 
     @ParameterizedTest

@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
                     + " Downgrades, and upgrades that HashiCorp does not support, are refused."
         },
         footer = {
-            "  ./nonet upgrade --nomad 1.6.1",
-            "  ./nonet upgrade nomad-server --nomad 1.6.1",
+            "  ./nonet upgrade --nomad 1.6.3",
+            "  ./nonet upgrade nomad-server --nomad 1.6.3",
             "  ./nonet upgrade consul-0 nomad-client-2 --consul 1.14.3 --name other"
         })
 public final class UpgradeCommand extends ClusterCommand {

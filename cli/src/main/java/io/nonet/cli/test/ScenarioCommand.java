@@ -134,7 +134,7 @@ public final class ScenarioCommand extends CliCommand {
                 "  ./nonet scenario run node-drain --cluster nonet",
                 "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
-                "  ./nonet scenario run rolling-upgrade --system nomad --from 1.4.3 --to 1.6.1",
+                "  ./nonet scenario run rolling-upgrade --system nomad --from 1.4.3 --to 1.6.3",
                 "  ./nonet scenario run own-job --job web.nomad --var count=3 --key shop/level=info",
                 "  ./nonet scenario run node-drain --repeat 10 --keep always"
             })

@@ -31,7 +31,7 @@ class AgentBinariesTest {
     void publish() throws IOException {
         site = new ReleaseSite();
         site.publishArchive("consul", "1.14.3", "darwin_arm64");
-        site.publishArchive("nomad", "1.6.1", "darwin_arm64");
+        site.publishArchive("nomad", "1.6.3", "darwin_arm64");
     }
 
     @AfterEach
@@ -46,10 +46,10 @@ class AgentBinariesTest {
         Path folder = binaries.folder(Versions.DEFAULT);
         assertThat(binaries.folder(Versions.DEFAULT)).isEqualTo(folder);
 
-        assertThat(folder).isEqualTo(cache.resolve("consul-1.14.3-nomad-1.6.1-linux_arm64"));
+        assertThat(folder).isEqualTo(cache.resolve("consul-1.14.3-nomad-1.6.3-linux_arm64"));
         assertThat(folder.resolve("consul")).isExecutable();
         assertThat(folder.resolve("nomad")).isExecutable();
-        assertThat(image.copied()).containsExactly("/opt/consul/1.14.3/consul", "/opt/nomad/1.6.1/nomad");
+        assertThat(image.copied()).containsExactly("/opt/consul/1.14.3/consul", "/opt/nomad/1.6.3/nomad");
         assertThat(site.requests()).isEmpty();
     }
 

@@ -27,7 +27,7 @@ class ClusterStatusTest {
                         "nomad-client-1  nomad-client   -           down     -              -     -      -",
                         "",
                         "The agents listen on https://127.0.0.1:PORT, and require the operator's certificate.",
-                        "Versions: Consul 1.14.3 and Nomad 1.6.1, nomad-client-0=1.5.6.",
+                        "Versions: Consul 1.14.3 and Nomad 1.6.3, nomad-client-0=1.5.6.",
                         "Cluster x is ready; it expires in 1 h 0 min.");
     }
 
@@ -48,7 +48,7 @@ class ClusterStatusTest {
         assertThat(json.path("ready").asBoolean()).isFalse();
         assertThat(json.path("problems").path(0).asText()).isEqualTo("p");
         assertThat(json.path("expires").asText()).isEqualTo("2030-01-01T01:00:00Z");
-        assertThat(json.path("versions").path("nomad").asText()).isEqualTo("1.6.1, nomad-client-0=1.5.6");
+        assertThat(json.path("versions").path("nomad").asText()).isEqualTo("1.6.3, nomad-client-0=1.5.6");
         assertThat(json.path("nodes").path(0).toString())
                 .isEqualTo("{\"name\":\"consul-0\",\"role\":\"consul-server\",\"address\":\"10.64.0.11\",\"up\":true,"
                         + "\"consul\":{\"url\":\"https://127.0.0.1:1000\",\"leader\":true,\"status\":\"alive\"},"

@@ -88,9 +88,9 @@ class MachineFilesTest {
         assertThat(environment(NINE, "consul-0"))
                 .isEqualTo("NODE=consul-0\nROLE=consul-server\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\n");
         assertThat(environment(NINE, "nomad-server-0"))
-                .endsWith("ROLE=nomad-server\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.1\n");
+                .endsWith("ROLE=nomad-server\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.3\n");
         assertThat(environment(NINE, "nomad-client-0"))
-                .endsWith("NOMAD_VERSION=1.6.1\nDOCKERD=yes\nNOMAD_SERVERS='"
+                .endsWith("NOMAD_VERSION=1.6.3\nDOCKERD=yes\nNOMAD_SERVERS='"
                         + ADDRESSES.of(NINE.node("nomad-server-0")) + " " + ADDRESSES.of(NINE.node("nomad-server-1"))
                         + " " + ADDRESSES.of(NINE.node("nomad-server-2")) + "'\n");
     }

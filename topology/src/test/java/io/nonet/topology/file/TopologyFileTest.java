@@ -84,10 +84,10 @@ class TopologyFileTest {
         Topology topology = parse("""
                 versions:
                   consul: [1.14.3, consul-1=1.13.9]
-                  nomad: [1.6.1, nomad-client=1.5.6, nomad-client-0=1.4.3]
+                  nomad: [1.6.3, nomad-client=1.5.6, nomad-client-0=1.4.3]
                 """);
 
-        assertThat(topology.versions()).isEqualTo(new Versions("1.14.3", "1.6.1"));
+        assertThat(topology.versions()).isEqualTo(new Versions("1.14.3", "1.6.3"));
         assertThat(topology.versions(topology.node("consul-1")).consul()).isEqualTo("1.13.9");
         assertThat(topology.versions(topology.node("nomad-server-0"))).isEqualTo(topology.versions());
         assertThat(topology.versions(topology.node("nomad-client-1")).nomad()).isEqualTo("1.5.6");
