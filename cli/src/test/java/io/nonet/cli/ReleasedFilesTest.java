@@ -1,10 +1,9 @@
 package io.nonet.cli;
 
+import static io.nonet.cli.ReleasedJson.requireKept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.ClockFault;
@@ -23,8 +22,11 @@ import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Lease;
+import io.nonet.cluster.Owner;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.TopologyText;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.digitalocean.DropletProvisioner;
 import io.nonet.observe.RecordedRun;
@@ -34,9 +36,13 @@ import io.nonet.reports.Comparison;
 import io.nonet.reports.ReportFormat;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.RunReader;
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
+import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import java.io.IOException;
@@ -46,19 +52,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Nonet must still read the files of earlier releases, and files for other programs must keep their fields.
  *
  * <p>Earlier releases wrote the samples; do not edit them. Their keys give access to nothing. If a release changes a format, add a sample
- * of it beside the old one.
+ * of it beside the old one. Those in the folder {@code second} are of the second release.
  */
 class ReleasedFilesTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path RUNS = ReleasedLines.FOLDER.resolve("runs");
     private static final Path EARLIER = RUNS.resolve("20260301T120000.000Z-leader-election/run.json");
     private static final Path LATER = RUNS.resolve("20260301T130000.000Z-leader-election/run.json");
@@ -82,16 +90,17 @@ class ReleasedFilesTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void readsAndWritesARunWithoutLoss() throws IOException {
-        RecordedRun run = RunFileReader.read(EARLIER);
+    @ParameterizedTest
+    @ValueSource(strings = {"runs/20260301T120000.000Z-leader-election/run.json", "second/try/run.json"})
+    void readsAndWritesARunWithoutLoss(String sample) throws IOException {
+        RecordedRun run = RunFileReader.read(ReleasedLines.FOLDER.resolve(sample));
         Path copy = folder.resolve("run.json");
         try (RunFile file = RunFile.create(copy)) {
             run.observations().all().forEach(file::seen);
         }
 
         assertThat(run.complete()).isTrue();
-        List<String> released = Files.readAllLines(EARLIER);
+        List<String> released = released(sample).lines().toList();
         List<String> now = Files.readAllLines(copy);
         assertThat(now).hasSameSizeAs(released);
         for (int i = 0; i < now.size(); i++) {
@@ -102,6 +111,12 @@ class ReleasedFilesTest {
     @Test
     void summaryOfARunKeepsItsFields() throws IOException {
         requireKept(released("summary.json"), ReportFormat.JSON.text(RunReader.read(EARLIER)));
+    }
+
+    @Test
+    void summaryOfATrialKeepsItsFields() throws IOException {
+        Path run = ReleasedLines.FOLDER.resolve("second/try/run.json");
+        requireKept(released("second/try/summary.json"), ReportFormat.JSON.text(RunReader.read(run)));
     }
 
     @Test
@@ -134,6 +149,50 @@ class ReleasedFilesTest {
                         .nomadClients(1)
                         .drivers(Driver.EXEC, Driver.RAW_EXEC)
                         .build());
+    }
+
+    @Test
+    void readsATopologyWithVersionsAndConfiguration() throws IOException {
+        String limits = released("second/limits.hcl");
+        String meta = released("second/meta.json");
+        Map<String, String> files = Map.of("limits.hcl", limits, "meta.json", meta);
+
+        assertThat(TopologyFile.parse("mixed.yaml", released("second/mixed.yaml"), files::get))
+                .isEqualTo(mixed().configuration(
+                                ConfigurationFile.of(Agent.CONSUL, "limits.hcl", limits),
+                                ConfigurationFile.of(Agent.NOMAD, "meta.json", meta, Role.NOMAD_CLIENT))
+                        .build());
+    }
+
+    @Test
+    void readsTheVersionsWithWhichAClusterWasLaunched() throws IOException {
+        assertThat(TopologyText.read("mixed", released("second/cluster/topology-label")))
+                .contains(mixed().subnet(Subnet.parse("10.115.101.0/24")).build());
+    }
+
+    @Test
+    void readsTheVersionsToWhichAClusterWasUpgraded() throws IOException {
+        Path own = folder.resolve(".nonet/nonet");
+        copy(ReleasedLines.FOLDER.resolve("cluster"), own);
+        copy(ReleasedLines.FOLDER.resolve("second/cluster"), own);
+        Lease lease = new Lease("run", Owner.current(), true, Instant.parse("2030-01-02T00:00:00Z"), own);
+
+        Optional<Topology> now = new ProvisionedCluster(
+                        "mixed", Optional.of(mixed().build()), Optional.of(lease), List.of(), true)
+                .current();
+
+        assertThat(now.orElseThrow().allVersions()).containsExactly(new Versions("1.14.3", "1.6.1"));
+    }
+
+    private static TopologyBuilder mixed() {
+        return Topology.builder()
+                .name("mixed")
+                .consulServers(1)
+                .nomadServers(1)
+                .nomadClients(1)
+                .drivers(Driver.RAW_EXEC)
+                .versions(new Versions("1.14.3", "1.6.1"))
+                .version(Agent.NOMAD, "nomad-client=1.4.3");
     }
 
     @Test
@@ -220,27 +279,6 @@ class ReleasedFilesTest {
                 Files.createDirectories(copy.getParent());
                 Files.write(copy, Files.readAllBytes(file));
             }
-        }
-    }
-
-    /** Fails if a field of the released JSON is missing or has another value. New fields are allowed. */
-    private static void requireKept(String released, String now) throws IOException {
-        requireKept("", JSON.readTree(released), JSON.readTree(now));
-    }
-
-    private static void requireKept(String where, JsonNode released, JsonNode now) {
-        if (released.isObject()) {
-            released.fieldNames().forEachRemaining(name -> {
-                assertThat(now.has(name)).as("%s/%s is there", where, name).isTrue();
-                requireKept(where + "/" + name, released.get(name), now.get(name));
-            });
-        } else if (released.isArray()) {
-            assertThat(now).as(where).hasSameSizeAs(released);
-            for (int i = 0; i < released.size(); i++) {
-                requireKept(where + "/" + i, released.get(i), now.get(i));
-            }
-        } else {
-            assertThat(now).as(where).isEqualTo(released);
         }
     }
 }

@@ -72,8 +72,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
      * @throws EnvironmentUnusableException if a requirement is not met; lists all of them
      */
     void check(Topology topology) {
-        List<Finding> missing = requirements(topology).stream()
-                .filter(finding -> finding.kind() == Finding.Kind.PROBLEM)
+        List<Requirement> missing = requirements(topology).stream()
+                .filter(requirement -> requirement.state() == Requirement.State.MISSING)
                 .toList();
         if (missing.size() == 1) {
             throw new EnvironmentUnusableException(
@@ -84,24 +84,24 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                     "Cluster " + topology.name() + " cannot be launched on this engine. " + missing.size()
                             + " problems:"
                             + missing.stream()
-                                    .map(finding -> "\n  - " + finding.found() + " " + finding.remedy())
+                                    .map(requirement -> "\n  - " + requirement.found() + " " + requirement.remedy())
                                     .collect(Collectors.joining()),
                     "Fix all of them; nonet doctor checks again without launching anything.");
         }
     }
 
     /** Checks all requirements of a cluster of this topology without creating anything. */
-    List<Finding> requirements(Topology topology) {
+    List<Requirement> requirements(Topology topology) {
         Info engine = info();
         boolean hasClients = !topology.nomadClients().isEmpty();
         boolean needsOverlay = hasClients && topology.drivers().contains(Driver.DOCKER);
-        Stream<Finding> ofEngine =
+        Stream<Requirement> ofEngine =
                 Stream.of(image(topology), engineType(engine, hasClients), ports(), controlGroups(engine, hasClients));
-        Stream<Finding> ofHost = engineProcess()
+        Stream<Requirement> ofHost = engineProcess()
                 .map(process ->
                         Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
-                .orElseGet(() ->
-                        Stream.of(KERNEL, CAPABILITIES, DISK).map(subject -> Finding.note(subject, NOT_ON_THIS_HOST)));
+                .orElseGet(() -> Stream.of(KERNEL, CAPABILITIES, DISK)
+                        .map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
         return Stream.concat(ofEngine, ofHost).toList();
     }
 
@@ -147,48 +147,48 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         }
     }
 
-    private Finding image(Topology topology) {
+    private Requirement image(Topology topology) {
         try {
             List<String> images = topology.allVersions().stream()
                     .map(versions -> MachineImage.id(docker, versions))
                     .toList();
-            return Finding.ok(IMAGE, images.get(0));
+            return Requirement.met(IMAGE, images.get(0));
         } catch (EnvironmentUnusableException e) {
-            return Finding.problem(IMAGE, e.problem(), e.remedy());
+            return Requirement.missing(IMAGE, e.problem(), e.remedy());
         }
     }
 
     /** Only Podman reports a version of Buildah. */
-    private static Finding engineType(Info engine, boolean hasClients) {
+    private static Requirement engineType(Info engine, boolean hasClients) {
         String subject = "engine type";
         List<String> options = requireNonNullElse(engine.getSecurityOptions(), List.of());
         if (engine.getRawValues().containsKey("BuildahVersion")) {
-            return Finding.problem(
+            return Requirement.missing(
                     subject,
                     "The engine is Podman " + engine.getServerVersion() + ", with which Nonet was never tested.",
                     "Install Docker, and choose it with DOCKER_HOST or docker context use.");
         }
         if (options.contains("name=rootless") && hasClients) {
-            return Finding.problem(
+            return Requirement.missing(
                     subject,
                     "The engine is rootless Docker, and Nomad clients do not run in a user namespace.",
                     "Use a Docker engine that runs as root (docker context use default), or set nomad-clients: 0 in the"
                             + " topology.");
         }
         if (options.contains("name=rootless")) {
-            return Finding.note(
+            return Requirement.unknown(
                     subject, "rootless Docker; clusters without Nomad clients may work on it, but were never tested");
         }
         boolean remapped = options.contains("name=userns");
-        return Finding.ok(
+        return Requirement.met(
                 subject, remapped ? "Docker with userns-remap, which Nonet turns off for its machines" : "Docker");
     }
 
     /** Checks that this process can connect to the nodes' ports, which are published on the loopback address of the engine's host. */
-    private Finding ports() {
+    private Requirement ports() {
         String subject = "published ports";
         if (!connection.isOfThisHost()) {
-            return Finding.problem(
+            return Requirement.missing(
                     subject,
                     "The engine at " + connection
                             + " is not on this host: the nodes' ports are published there, on its loopback"
@@ -198,13 +198,13 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         }
         // The engine may run in the same container.
         return CONTAINER_FILES.stream().anyMatch(file -> Files.exists(root.resolve(file))) && !seesBridge()
-                ? Finding.problem(
+                ? Requirement.missing(
                         subject,
                         "Nonet runs in a container, and the engine at " + connection
                                 + " outside it: the nodes' ports are"
                                 + " published on that host's loopback address, and cannot be reached from here.",
                         "Start this container with --network host, or run Nonet on the host itself.")
-                : Finding.ok(subject, "on this host's loopback address");
+                : Requirement.met(subject, "on this host's loopback address");
     }
 
     /** Whether this process sees the engine's bridge as a network interface, because both share a network namespace. */
@@ -224,11 +224,11 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     }
 
     /** Checks the cgroup controllers, with which Nomad and Docker limit their tasks. The engine reports which ones the kernel has. */
-    private static Finding controlGroups(Info engine, boolean hasClients) {
+    private static Requirement controlGroups(Info engine, boolean hasClients) {
         String subject = "cgroups";
         String version = engine.getCGroupVersion();
         if (version == null) {
-            return Finding.problem(
+            return Requirement.missing(
                     subject,
                     "Docker " + engine.getServerVersion() + " has no cgroup namespaces, which machines need.",
                     "Install Docker 20.10 or newer.");
@@ -246,8 +246,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         controllers.values().removeIf(present -> present);
         Set<String> missing = controllers.keySet();
         return missing.isEmpty() || !hasClients
-                ? Finding.ok(subject, "version " + version)
-                : Finding.problem(
+                ? Requirement.met(subject, "version " + version)
+                : Requirement.missing(
                         subject,
                         "The engine's host lacks the cgroup controllers " + String.join(", ", missing)
                                 + ", which Nomad clients need.",
@@ -257,11 +257,12 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                                         + " (/sys/fs/cgroup/cgroup.controllers).");
     }
 
-    private Finding kernel(Info engine, boolean needsOverlay) {
+    private Requirement kernel(Info engine, boolean needsOverlay) {
         String release = requireNonNullElse(engine.getKernelVersion(), "");
         Optional<Set<String>> configuration = kernelConfiguration(release);
         if (configuration.isEmpty()) {
-            return Finding.note(KERNEL, "not checked: the kernel's build configuration is not readable on this host");
+            return Requirement.unknown(
+                    KERNEL, "not checked: the kernel's build configuration is not readable on this host");
         }
         List<String> missing =
                 new ArrayList<>(List.of("CONFIG_NF_TABLES", "CONFIG_NF_TABLES_INET", "CONFIG_NFT_REDIR"));
@@ -271,8 +272,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         missing.removeIf(option -> configuration.get().contains(option + "=y")
                 || configuration.get().contains(option + "=m"));
         return missing.isEmpty()
-                ? Finding.ok(KERNEL, release + " with " + (needsOverlay ? "nf_tables and overlayfs" : "nf_tables"))
-                : Finding.problem(
+                ? Requirement.met(KERNEL, release + " with " + (needsOverlay ? "nf_tables and overlayfs" : "nf_tables"))
+                : Requirement.missing(
                         KERNEL,
                         "The kernel " + release + " was built without " + String.join(", ", missing)
                                 + ": machines need nf_tables, and overlayfs for Nomad's docker driver.",
@@ -296,7 +297,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     }
 
     /** @param process the engine's folder in {@code /proc}; its bounding set has the capabilities that it can grant to containers */
-    private static Finding capabilities(Topology topology, Path process) {
+    private static Requirement capabilities(Topology topology, Path process) {
         List<String> needed = topology.nodes().stream()
                 .flatMap(node -> MachineContainer.capabilities(node.role()).stream())
                 .distinct()
@@ -308,21 +309,21 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 .map(line -> Long.parseUnsignedLong(line.substring(7).strip(), 16))
                 .findFirst();
         if (granted.isEmpty()) {
-            return Finding.note(CAPABILITIES, NOT_ON_THIS_HOST);
+            return Requirement.unknown(CAPABILITIES, NOT_ON_THIS_HOST);
         }
         List<String> missing = needed.stream()
                 .filter(name -> (granted.get() >> BIT_NUMBERS.getOrDefault(name, 63) & 1) == 0)
                 .toList();
         return missing.isEmpty()
-                ? Finding.ok(CAPABILITIES, String.join(", ", needed))
-                : Finding.problem(
+                ? Requirement.met(CAPABILITIES, String.join(", ", needed))
+                : Requirement.missing(
                         CAPABILITIES,
                         "The engine cannot grant machines " + String.join(", ", missing)
                                 + ", because it runs without them itself.",
                         "Start the engine with these capabilities (a container: --privileged), or use another host.");
     }
 
-    private static Finding diskSpace(Info engine) {
+    private static Requirement diskSpace(Info engine) {
         List<Path> folders = new ArrayList<>();
         folders.add(Path.of(requireNonNullElse(engine.getDockerRootDir(), "/var/lib/docker")));
         if (String.valueOf(engine.getDriverStatuses()).contains("io.containerd.snapshotter")) {
@@ -332,14 +333,14 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
         for (Path folder : folders) {
             long free = freeBytes(folder);
             if (free < MIN_FREE_BYTES) {
-                return Finding.problem(
+                return Requirement.missing(
                         DISK,
                         "The file system of the engine's folder " + folder + " has " + (free >> 20)
                                 + " MiB left; a cluster needs " + (MIN_FREE_BYTES >> 20) + " MiB.",
                         "Free disk space: docker system df shows what Docker uses.");
             }
         }
-        return Finding.ok(DISK, "at least " + (MIN_FREE_BYTES >> 20) + " MiB free in " + folders.get(0));
+        return Requirement.met(DISK, "at least " + (MIN_FREE_BYTES >> 20) + " MiB free in " + folders.get(0));
     }
 
     /** The free bytes of the file system with this folder; {@link Long#MAX_VALUE} if the folder does not exist. */
@@ -352,18 +353,19 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     }
 
     /** Like {@link #requirements}, but checks the kernel in a temporary container if this process cannot, and an image exists. */
-    List<Finding> requirementsWithProbe(Topology topology) {
-        Map<String, Finding> all = new LinkedHashMap<>();
-        requirements(topology).forEach(finding -> all.put(finding.subject(), finding));
-        Finding image = requireNonNull(all.get(IMAGE));
-        if (image.kind() == Finding.Kind.OK && requireNonNull(all.get(KERNEL)).kind() == Finding.Kind.NOTE) {
+    List<Requirement> requirementsWithProbe(Topology topology) {
+        Map<String, Requirement> all = new LinkedHashMap<>();
+        requirements(topology).forEach(requirement -> all.put(requirement.subject(), requirement));
+        Requirement image = requireNonNull(all.get(IMAGE));
+        if (image.state() == Requirement.State.MET
+                && requireNonNull(all.get(KERNEL)).state() == Requirement.State.UNKNOWN) {
             probe(image.found()).forEach(checked -> all.put(checked.subject(), checked));
         }
         return List.copyOf(all.values());
     }
 
     /** Checks in a temporary container whether the kernel and the engine support what machines need. */
-    private List<Finding> probe(String image) {
+    private List<Requirement> probe(String image) {
         List<String> printed;
         HostConfig host = MachineContainer.rights(Role.NOMAD_CLIENT).withNetworkMode("none");
         try (TemporaryContainer container =
@@ -372,7 +374,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
             container.run(30);
             printed = ContainerOutput.log(docker, container.id()).lines().toList();
         } catch (DockerException | DockerClientException e) {
-            return List.of(Finding.problem(
+            return List.of(Requirement.missing(
                     CAPABILITIES,
                     "The engine cannot start a container with the capabilities that machines need, "
                             + MachineContainer.capabilities(Role.NOMAD_CLIENT) + ": "
@@ -380,17 +382,17 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                     "Use an engine that can grant them; its log has the details."));
         }
         if (!printed.contains(DONE)) {
-            return List.of(Finding.note(KERNEL, "the test in a container printed: " + printed));
+            return List.of(Requirement.unknown(KERNEL, "the test in a container printed: " + printed));
         }
         var missing = printed.stream().filter(line -> !line.equals(DONE)).toList();
         return List.of(
                 missing.isEmpty()
-                        ? Finding.ok(KERNEL, "nf_tables and overlayfs work in a container")
-                        : Finding.problem(
+                        ? Requirement.met(KERNEL, "nf_tables and overlayfs work in a container")
+                        : Requirement.missing(
                                 KERNEL,
                                 "In a container on the engine's host, " + String.join(" and ", missing)
                                         + " do not work; machines need nf_tables, and overlayfs for Nomad's docker driver.",
                                 "Use a host whose kernel has both, such as Debian, Ubuntu or Fedora."),
-                Finding.ok(CAPABILITIES, "granted to a container"));
+                Requirement.met(CAPABILITIES, "granted to a container"));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.docker.Finding.Kind;
+import io.nonet.docker.Requirement.State;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class PreflightTest {
         assertThat(states(NINE))
                 .containsOnlyKeys(
                         "image", "engine type", "published ports", "cgroups", "kernel", "capabilities", "disk");
-        assertThat(states(NINE).values()).containsOnly(Kind.OK);
+        assertThat(states(NINE).values()).containsOnly(State.MET);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
 
@@ -98,7 +98,7 @@ class PreflightTest {
                 .replace("null}", "[\"WARNING: No io.weight support\", \"WARNING: No io.max (rbps) support\"]}"));
 
         assertThat(found("cgroups")).contains("controllers pids, io");
-        assertThat(states(SERVERS)).containsEntry("cgroups", Kind.OK);
+        assertThat(states(SERVERS)).containsEntry("cgroups", State.MET);
     }
 
     @Test
@@ -113,21 +113,21 @@ class PreflightTest {
         answers(INFO.replace("\"name=cgroupns\"", "\"name=rootless\""));
 
         assertThat(found("engine type")).contains("rootless Docker, and Nomad clients do not run in a user namespace");
-        assertThat(states(SERVERS)).containsEntry("engine type", Kind.NOTE);
+        assertThat(states(SERVERS)).containsEntry("engine type", State.UNKNOWN);
     }
 
     @Test
     void acceptsUserNamespaceRemapping() {
         answers(INFO.replace("\"name=cgroupns\"", "\"name=userns\""));
 
-        assertThat(states(NINE)).containsEntry("engine type", Kind.OK);
+        assertThat(states(NINE)).containsEntry("engine type", State.MET);
     }
 
     @Test
     void refusesPodman() {
         answers(INFO.replace("\"Driver\"", "\"BuildahVersion\": \"1.28.2\", \"Driver\""));
 
-        assertThat(states(NINE)).containsEntry("engine type", Kind.PROBLEM);
+        assertThat(states(NINE)).containsEntry("engine type", State.MISSING);
         assertThat(found("engine type")).contains("Podman 26.1.5");
     }
 
@@ -147,10 +147,10 @@ class PreflightTest {
                 EngineConnection.parse("unix:///home/me/.colima/default/docker.sock", null, "Docker context colima");
 
         assertThat(states(NINE))
-                .containsEntry("published ports", Kind.OK)
-                .containsEntry("kernel", Kind.NOTE)
-                .containsEntry("capabilities", Kind.NOTE)
-                .containsEntry("disk", Kind.NOTE);
+                .containsEntry("published ports", State.MET)
+                .containsEntry("kernel", State.UNKNOWN)
+                .containsEntry("capabilities", State.UNKNOWN)
+                .containsEntry("disk", State.UNKNOWN);
         assertThatCode(() -> preflight().check(NINE)).doesNotThrowAnyException();
     }
 
@@ -163,12 +163,12 @@ class PreflightTest {
                 .answers("POST /containers/trial/start", 500, "{\"message\": \"unable to apply caps\"}")
                 .answers("DELETE /containers/trial", 204, "");
 
-        List<Finding> all = preflight().requirementsWithProbe(NINE);
+        List<Requirement> all = preflight().requirementsWithProbe(NINE);
 
         assertThat(all)
-                .filteredOn(finding -> finding.kind() == Kind.PROBLEM)
+                .filteredOn(requirement -> requirement.state() == State.MISSING)
                 .singleElement()
-                .extracting(Finding::found)
+                .extracting(Requirement::found)
                 .asString()
                 .contains("SYS_ADMIN]: Status 500", "unable to apply caps");
         assertThat(engine.changes()).endsWith("DELETE /containers/trial");
@@ -186,7 +186,7 @@ class PreflightTest {
 
         write("proc/net/dev", "Inter-|   Receive\n    lo: 0 0\ndocker0: 0 0\n");
 
-        assertThat(states(NINE)).containsEntry("published ports", Kind.OK);
+        assertThat(states(NINE)).containsEntry("published ports", State.MET);
     }
 
     @Test
@@ -206,15 +206,16 @@ class PreflightTest {
         return new Preflight(engine.client(), connection, root);
     }
 
-    private Map<String, Kind> states(Topology topology) {
-        return preflight().requirements(topology).stream().collect(Collectors.toMap(Finding::subject, Finding::kind));
+    private Map<String, State> states(Topology topology) {
+        return preflight().requirements(topology).stream()
+                .collect(Collectors.toMap(Requirement::subject, Requirement::state));
     }
 
     private String found(String subject) {
-        List<Finding> all = preflight().requirements(NINE);
+        List<Requirement> all = preflight().requirements(NINE);
         return all.stream()
-                .filter(finding -> finding.subject().equals(subject))
-                .map(Finding::found)
+                .filter(requirement -> requirement.subject().equals(subject))
+                .map(Requirement::found)
                 .findFirst()
                 .orElseThrow();
     }

@@ -22,7 +22,7 @@ import java.time.Duration;
  *       that is one round in two. Four more failed rounds of full length are rarer than one run in a thousand.
  * </ul>
  */
-final class ElectionBound {
+public final class ElectionBound {
     /** The most rounds of one election. Each round has its own term. */
     static final int ROUNDS = 5;
 
@@ -32,7 +32,7 @@ final class ElectionBound {
      * From the leader's death to a new leader that all other servers agree on. The second for a busy machine is not part of Raft: it
      * covers the kill itself, and late threads and slow disks on a machine that runs nine nodes on two cores.
      */
-    static Bound electionTime(int raftMultiplier) {
+    public static Bound electionTime(int raftMultiplier) {
         return new Bound(
                 (3 + 2 * ROUNDS) * raftMultiplier + 1,
                 "s",

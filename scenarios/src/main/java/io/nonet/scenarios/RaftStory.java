@@ -63,7 +63,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
 
     /** Finds the leader that all servers agree on, as a step. */
     public NodeSpec leader() {
-        return step("find the leader that all servers agree on", () -> system.leader());
+        return leader(system);
     }
 
     List<NodeSpec> serversLeaderFirst() {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,10 @@ import org.junit.jupiter.api.Test;
 public record RollingRestartScenario(Cluster cluster, Story story) implements ClusterStory {
     /** The count in the file of the job {@code web}. */
     private static final int TASKS = 3;
+
+    /** @deprecated {@link RaftStory#awaitCaughtUp} waits for this long */
+    @Deprecated
+    public static final Duration CATCHES_UP = RaftStory.RESTARTS_WITHIN;
 
     /** The longest time between two acknowledged writes on a busy machine, as long as there is a leader. */
     private static final Duration USUAL_GAP = Duration.ofSeconds(1);
@@ -134,5 +139,12 @@ public record RollingRestartScenario(Cluster cluster, Story story) implements Cl
                 "time-without-acknowledged-writes",
                 traffic.gapsAfter(since, USUAL_GAP),
                 ElectionBound.writeOutage(election, RaftStory.CALL_TIMEOUT));
+    }
+
+    /** @deprecated use {@link RaftStory#leaderLast} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void leaderLast(AgentSystem system, BiConsumer<NodeSpec, NodeSpec> restart) {
+        new RaftStory(cluster, story, system).leaderLast(restart);
     }
 }

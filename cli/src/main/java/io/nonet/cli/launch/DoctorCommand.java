@@ -12,8 +12,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Owner;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.docker.DockerProvisioner;
-import io.nonet.docker.Finding;
-import io.nonet.docker.Finding.Kind;
+import io.nonet.docker.Requirement;
 import io.nonet.topology.Topology;
 import java.io.File;
 import java.nio.file.Files;
@@ -63,17 +62,17 @@ public final class DoctorCommand extends ClusterCommand {
 
     private List<Finding> findings(Topology topology) {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.ok("java", Runtime.version().toString()));
+        findings.add(new Finding("java", Kind.OK, Runtime.version().toString()));
         try {
             DockerProvisioner engine = context.engine().get();
-            findings.add(Finding.ok("engine", engine.engine()));
-            findings.addAll(engine.requirements(topology));
+            findings.add(new Finding("engine", Kind.OK, engine.engine()));
+            engine.requirements(topology).forEach(requirement -> findings.add(Finding.of(requirement)));
             List<ProvisionedCluster> clusters = engine.list();
             String name = topology.name();
             boolean free = clusters.stream().noneMatch(cluster -> cluster.name().equals(name));
             String inUse = "%s is in use; see nonet status%2$s, or remove it with nonet down%2$s"
                     .formatted(name, ClusterCommand.nameOption(name));
-            findings.add(free ? Finding.ok("name", name + " is free") : Finding.note("name", inUse));
+            findings.add(new Finding("name", free ? Kind.OK : Kind.NOTE, free ? name + " is free" : inUse));
             String leftovers = clusters.stream()
                     .filter(cluster -> Sweep.leftover(cluster, context.clock().instant(), Owner::isAlive)
                             .isPresent())
@@ -81,10 +80,10 @@ public final class DoctorCommand extends ClusterCommand {
                     .collect(Collectors.joining(", "));
             findings.add(
                     leftovers.isEmpty()
-                            ? Finding.ok("leftovers", "none")
-                            : Finding.note("leftovers", leftovers + "; remove them with nonet sweep"));
+                            ? new Finding("leftovers", Kind.OK, "none")
+                            : new Finding("leftovers", Kind.NOTE, leftovers + "; remove them with nonet sweep"));
         } catch (EnvironmentUnusableException e) {
-            findings.add(Finding.problem("engine", e.problem(), e.remedy()));
+            findings.add(new Finding("engine", Kind.PROBLEM, String.valueOf(e.getMessage())));
         }
         findings.add(program(
                 "docker",
@@ -104,7 +103,29 @@ public final class DoctorCommand extends ClusterCommand {
                 .map(folder -> Path.of(folder).resolve(program))
                 .filter(file -> Files.isExecutable(file) && Files.isRegularFile(file))
                 .findFirst()
-                .map(file -> Finding.ok(program, file.toString()))
-                .orElseGet(() -> new Finding(program, ifMissing, advice, ""));
+                .map(file -> new Finding(program, Kind.OK, file.toString()))
+                .orElseGet(() -> new Finding(program, ifMissing, advice));
+    }
+
+    /** The result of one check; the text also says what to do about a problem. */
+    record Finding(String subject, Kind kind, String text) {
+        /** The finding for something that a cluster needs from Docker and its host. */
+        static Finding of(Requirement requirement) {
+            Kind kind =
+                    switch (requirement.state()) {
+                        case MET -> Kind.OK;
+                        case UNKNOWN -> Kind.NOTE;
+                        case MISSING -> Kind.PROBLEM;
+                    };
+            String remedy = kind == Kind.PROBLEM ? "\n  What to do: " + requirement.remedy() : "";
+            return new Finding(requirement.subject(), kind, requirement.found() + remedy);
+        }
+    }
+
+    enum Kind {
+        OK,
+        /** Worth knowing, but a cluster can be launched. */
+        NOTE,
+        PROBLEM
     }
 }

@@ -123,10 +123,7 @@ public final class TryCommand extends CliCommand {
                 }));
         Optional<Path> page = runner.report("nonet try " + file, outcomes);
         if (json) {
-            ObjectNode result = json(file.toString(), tried);
-            warnings.forEach(result.putArray("warnings")::add);
-            page.ifPresent(path -> result.put("report", path.toString()));
-            terminal.print(result.toPrettyString());
+            terminal.print(json(file.toString(), tried, warnings, page).toPrettyString());
         } else {
             lines(file.toString(), tried).forEach(terminal::print);
             page.ifPresent(path -> terminal.print("report: " + path));
@@ -206,10 +203,11 @@ public final class TryCommand extends CliCommand {
      * <pre>{@code
      * {"job": "web.nomad", "disturbances": [{"disturbance": "drained-client", "survived": true, false or null (unknown),
      *  "reason": "…", "requests": 812 or null, "failedRequests": 4 or null, "longestSilenceSeconds": 0.1 or null,
-     *  "backAfterSeconds": 1.2 or null, "leftOver": ["…"], "advice": [{"stanza": "…", "why": "…", "lines": "…"}]}]}
+     *  "backAfterSeconds": 1.2 or null, "leftOver": ["…"], "advice": [{"stanza": "…", "why": "…", "lines": "…"}]}],
+     *  "warnings": ["…"], "report": "…/report.html"}
      * }</pre>
      */
-    static ObjectNode json(String file, List<JobTried> tried) {
+    static ObjectNode json(String file, List<JobTried> tried, List<String> warnings, Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("job", file);
         ArrayNode disturbances = json.putArray("disturbances");
         for (JobTried one : tried) {
@@ -226,6 +224,8 @@ public final class TryCommand extends CliCommand {
                     .put("why", change.why())
                     .put("lines", change.lines()));
         }
+        warnings.forEach(json.putArray("warnings")::add);
+        page.ifPresent(path -> json.put("report", path.toString()));
         return json;
     }
 

@@ -3,11 +3,18 @@ package io.nonet.cli.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cli.ReleasedJson;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.html.Survival;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,6 +22,26 @@ import org.junit.jupiter.api.Test;
 class TryOutputTest {
     private static final Advice ADVICE =
             new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}");
+
+    /** The samples are the run and the output of one {@code nonet try --json}. */
+    @Test
+    void jsonKeepsTheFieldsOfTheSecondRelease() throws IOException {
+        Path samples = Path.of("src/test/resources/released/second/try");
+        List<JobTried> tried = new ArrayList<>();
+        RunFileReader.read(samples.resolve("run.json"), seen -> {
+            if (seen.observation() instanceof JobTried one) {
+                tried.add(one);
+            }
+        });
+
+        ObjectNode now =
+                TryCommand.json("web.nomad", tried, List.of(), Optional.of(Path.of("runs/latest/report.html")));
+
+        ObjectNode released = (ObjectNode)
+                new ObjectMapper().readTree(samples.resolve("result.json").toFile());
+        ReleasedJson.requireKept(
+                released.put("report", "runs/latest/report.html").toString(), now.toString());
+    }
 
     @Test
     void resultTableFitsATerminal() {
@@ -45,7 +72,9 @@ class TryOutputTest {
                         List.of(
                                 tried("killed-task", Verdict.PASSED, 2, List.of()),
                                 tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE)),
-                                tried("lost-client", Verdict.VACUOUS, 2, List.of())))
+                                tried("lost-client", Verdict.VACUOUS, 2, List.of())),
+                        List.of(),
+                        Optional.empty())
                 .path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").toString()).containsExactly("true", "false", "null");
         assertThat(rows.get(1).path("backAfterSeconds").asDouble()).isEqualTo(61.23);

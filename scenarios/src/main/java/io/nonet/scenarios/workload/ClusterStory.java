@@ -6,6 +6,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -127,5 +128,10 @@ public interface ClusterStory {
 
     default List<String> names(List<NodeSpec> nodes) {
         return nodes.stream().map(NodeSpec::name).toList();
+    }
+
+    /** Finds the leader that all servers of a system agree on, as a step. */
+    default NodeSpec leader(AgentSystem system) {
+        return step("find the leader that all servers agree on", () -> system.leader());
     }
 }

@@ -1,0 +1,3 @@
+limits {
+  http_max_conns_per_client = 400
+}
