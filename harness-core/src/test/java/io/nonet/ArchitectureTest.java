@@ -51,7 +51,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("com.github.dockerjava..");
 
-    /** The extension offers a Testcontainers resource, and takes part in the session that Ryuk watches. */
+    /** The extension offers a Testcontainers resource. */
     @ArchTest
     static final ArchRule onlyDockerAndTheExtensionUseTestcontainers = noClasses()
             .that()

@@ -74,6 +74,16 @@ public final class DockerProvisioner implements Provisioner {
         return new DockerProvisioner(extraLabels);
     }
 
+    /**
+     * Like {@link #connect()}, and starts Testcontainers' Ryuk on that engine, unless {@code TESTCONTAINERS_RYUK_DISABLED} is true. Ryuk
+     * removes everything that the provisioner creates when this process has ended, even if it was killed.
+     *
+     * @throws EnvironmentUnusableException if no engine answers, or Ryuk cannot be started
+     */
+    public static DockerProvisioner connectWithRyuk() {
+        return connect(Ryuk.start());
+    }
+
     @Override
     public Place place() {
         return PLACE;
@@ -286,7 +296,7 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /** Checks all that a cluster of this topology needs. If this process cannot check the kernel, a temporary container does. */
-    public List<Finding> requirements(Topology topology) {
+    public List<Requirement> requirements(Topology topology) {
         return preflight().requirementsWithProbe(topology);
     }
 

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * The clusters of a test run. Each test borrows one: a shared cluster with its topology, or a fresh one.
  *
  * <p>Before a test gets a cluster, shared clusters that no test class uses are removed: even an idle cluster needs CPU time, for
- * heartbeats and gossip. All are removed at the latest when this process is stopped. If it is killed, {@link Ryuk} removes them.
+ * heartbeats and gossip. All are removed at the latest when this process is stopped. If it is killed, Ryuk removes them.
  * Thread-safe.
  */
 final class ClusterPool implements AutoCloseable {
@@ -73,7 +73,7 @@ final class ClusterPool implements AutoCloseable {
     /**
      * Creates an empty pool; does not connect yet.
      *
-     * @param connect creates the provisioner, such as {@link Ryuk#connect}; called once, at the first use
+     * @param connect creates the provisioner, such as {@link RunSettings#docker}; called once, at the first use
      * @param workingDirectory the folder for {@code .nonet/<cluster>/} with the operators' certificates
      * @param attached the name of a running cluster that all tests use; if empty, clusters are launched for them
      */

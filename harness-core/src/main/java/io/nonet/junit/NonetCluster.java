@@ -98,8 +98,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
                 true,
                 false,
                 settings.keep().orElse(Keep.ON_FAILURE));
-        ClusterPool clusters = new ClusterPool(
-                () -> Ryuk.connect(settings.ryuk()), settings.workingDirectory(), clock, Optional.empty());
+        ClusterPool clusters = new ClusterPool(settings::docker, settings.workingDirectory(), clock, Optional.empty());
         RunRecord record = RunRecord.start(
                 settings.runs(),
                 "NonetCluster",

@@ -237,7 +237,7 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
         // A running cluster may be on another provider than the container engine.
         Supplier<Provisioner> connect = () -> settings.cluster()
                 .flatMap(name -> ClusterPlace.find(name, folder, System.getenv(), clock))
-                .orElseGet(() -> Ryuk.connect(settings.ryuk()));
+                .orElseGet(settings::docker);
         return context.getStore(StoreScope.LAUNCHER_SESSION, NAMESPACE)
                 .getOrComputeIfAbsent(
                         ClusterPool.class,

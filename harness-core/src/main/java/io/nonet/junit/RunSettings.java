@@ -3,6 +3,8 @@ package io.nonet.junit;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.Provisioner;
+import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -146,5 +148,10 @@ record RunSettings(
                 throw new IllegalArgumentException(
                         "The system property nonet.keep: expected always, on-failure, never, found " + text);
         };
+    }
+
+    /** The provisioner for the container engine, with Ryuk unless it is turned off. */
+    Provisioner docker() {
+        return ryuk ? DockerProvisioner.connectWithRyuk() : DockerProvisioner.connect();
     }
 }
