@@ -15,12 +15,14 @@ import java.util.Optional;
 /** An image of this host's container engine, to copy to machines that run a Docker engine themselves. */
 public final class LocalImage {
     private static final Duration LOAD_LIMIT = Duration.ofMinutes(5);
+
+    /** Tags what the machine's engine has loaded. Its ID differs from the host's if only one of them uses containerd's image store. */
     private static final String SCRIPT = """
             set -o pipefail
-            tar --create --directory "$1" . | docker load --quiet
+            printed=$(tar --create --directory "$1" . | docker load --quiet)
             loaded=$?
             rm --recursive --force "$1"
-            [ $loaded = 0 ] && docker tag "$2" "$3"
+            [ $loaded = 0 ] && docker tag "${printed##* }" "$2"
             """;
 
     private final DockerClient docker;
@@ -55,7 +57,6 @@ public final class LocalImage {
             throw new MachineException(
                     machine.node().name(), "cannot copy the image " + name + " to it: " + e.getMessage(), e);
         }
-        machine.run(
-                LOAD_LIMIT, "cannot load the image " + name, List.of("bash", "-c", SCRIPT, "bash", folder, id, name));
+        machine.run(LOAD_LIMIT, "cannot load the image " + name, List.of("bash", "-c", SCRIPT, "bash", folder, name));
     }
 }
