@@ -8,12 +8,15 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Listening;
 import io.nonet.topology.config.MachineFile;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} that {@code images/build --all} builds.
+ * A container with Chromium and ChromeDriver, from the image {@code nonet/browser} that {@code images/build --browser} builds.
  *
  * <p>It uses the host's network, so the browser connects to the same addresses as one on the host. Its processes run as an ordinary
  * user without capabilities. ChromeDriver has no authentication: while the container runs, any program on the host can use the
@@ -36,6 +39,9 @@ public final class BrowserContainer implements AutoCloseable {
 
     private static final Pattern STARTED = Pattern.compile("ChromeDriver was started successfully on port (\\d+)");
 
+    /** An engine in a virtual machine forwards a port of its host network a moment after it is opened. */
+    private static final Duration FORWARDING_LIMIT = Duration.ofSeconds(10);
+
     private final SideContainer container;
 
     private BrowserContainer(SideContainer container) {
@@ -49,7 +55,8 @@ public final class BrowserContainer implements AutoCloseable {
      * @param cluster the name of the cluster that it belongs to; any unused name if there is none
      * @param name the container's name, unique in the cluster
      * @param files in {@code /etc/browser}, as {@code images/browser/rootfs/usr/local/lib/nonet/browser} reads them
-     * @throws EnvironmentUnusableException if the image is missing, the container cannot start, or ChromeDriver does not listen in time
+     * @throws EnvironmentUnusableException if the image is missing, the container cannot start, or ChromeDriver does not listen on this
+     *     host in time
      */
     public static BrowserContainer start(String cluster, String name, List<MachineFile> files) {
         DockerClient docker = EngineConnection.open();
@@ -60,9 +67,28 @@ public final class BrowserContainer implements AutoCloseable {
                 .withSecurityOpts(List.of("no-new-privileges", "seccomp=" + SECCOMP_PROFILE));
         var container = SideContainer.create(docker, cluster, name, IMAGE, creating -> creating.withHostConfig(host));
         BrowserContainer browser = new BrowserContainer(container);
-        container.startWith(
-                files, USER, () -> browser.driverAddress().filter(Listening::at).isPresent());
+        container.startWith(files, USER, () -> browser.driverAddress().isPresent());
+        try {
+            awaitOnThisHost(browser.driver(), FORWARDING_LIMIT);
+        } catch (RuntimeException e) {
+            browser.close();
+            throw e;
+        }
         return browser;
+    }
+
+    /** @throws EnvironmentUnusableException if a driver that has reported its port does not listen there on this host */
+    static void awaitOnThisHost(URI driver, Duration limit) {
+        try {
+            Awaitility.await().pollDelay(Duration.ZERO).atMost(limit).until(() -> Listening.at(driver));
+        } catch (ConditionTimeoutException e) {
+            throw new EnvironmentUnusableException(
+                    "The browser runs, but does not answer at " + driver
+                            + ": the engine's host network is not this computer's.",
+                    "Turn on host networking. In Docker Desktop 4.34 or newer: Settings, Resources, Network, Enable host"
+                            + " networking. Only tests of web interfaces need it.",
+                    e);
+        }
     }
 
     private static void requireImage(DockerClient docker) {
@@ -71,7 +97,7 @@ public final class BrowserContainer implements AutoCloseable {
         } catch (NotFoundException e) {
             throw new EnvironmentUnusableException(
                     "The engine has no image " + IMAGE + ", which contains the browser for the web interfaces.",
-                    "Run images/build --all (a minute for this one, once).",
+                    "Run images/build --browser (a minute, once).",
                     e);
         }
     }
