@@ -320,11 +320,14 @@ public final class MachineFiles {
     }
 
     /**
-     * The rules of the packet filter, for nft. They redirect the connections to the proxies, and block other nodes from the host's
+     * The rules of the packet filter, for nft. They redirect the connections to the proxies, and block nodes and tasks from the host's
      * proxies and from Toxiproxy's control port. Loading them again replaces them.
      */
     String packetFilter() {
-        String gateway = addresses.subnet().gateway();
+        // Engines differ in the source address of what comes through a published port. Tasks use their bridges, not
+        // eth0.
+        String fromHost = "iifname \"eth*\" ip daddr " + addresses.of(node) + " ip saddr != { "
+                + String.join(", ", addresses.byNode().values()) + " }";
         String redirected = forHostLinks(listened -> listened.link().port().number() + " : " + listened.listenPort());
         String gossip = Port.CONSUL_SERF.number() + ", " + Port.NOMAD_SERF.number();
         String guarded = Port.TOXIPROXY_CONTROL.number() + ", "
@@ -347,14 +350,15 @@ public final class MachineFiles {
 
                   chain redirect_host {
                     type nat hook prerouting priority -100; policy accept;
-                    # What comes through published ports comes from the gateway.
-                    ip saddr %s meta l4proto tcp redirect to : tcp dport map { %s }
+                    # What comes through published ports comes from none of the nodes.
+                    %s meta l4proto tcp redirect to : tcp dport map { %s }
                   }
 
                   chain guard {
                     type filter hook input priority 0; policy accept;
+                    tcp dport { %s } %s accept
                     # What comes over SSH comes from the node itself.
-                    iifname != "lo" tcp dport { %s } ip saddr != %s drop
+                    iifname != "lo" tcp dport { %s } drop
                     tcp dport { %s } meta nfproto ipv6 drop
                   }
 
@@ -364,7 +368,7 @@ public final class MachineFiles {
                     udp dport { %s } udp length 24 @th,64,64 0x6e6f6e65742d7072 reject with icmp type port-unreachable
                   }
                 }
-                """.formatted(redirects(), gateway, redirected, guarded, gateway, guarded, gossip);
+                """.formatted(redirects(), fromHost, redirected, guarded, fromHost, guarded, guarded, gossip);
     }
 
     /** The elements of the map {@code redirects}: address, port and listen port of each link that the node opens. */

@@ -40,11 +40,15 @@ class LinkConfigTest {
     }
 
     @Test
-    void redirectsTheHostsConnectionsAndBlocksOtherNodes() {
+    void takesEverySourceExceptTheNodesForTheHost() {
+        String fromHost =
+                "iifname \"eth*\" ip daddr 10.83.7.17 ip saddr != { 10.83.7.11, 10.83.7.12, 10.83.7.13, 10.83.7.14,"
+                        + " 10.83.7.15, 10.83.7.16, 10.83.7.17, 10.83.7.18, 10.83.7.19 }";
         assertThat(CLIENT.packetFilter())
-                .contains(
-                        "ip saddr 10.83.7.1 meta l4proto tcp redirect to : tcp dport map { 8501 : 20016, 4646 : 20017 }")
-                .contains("iifname != \"lo\" tcp dport { 8474, 20016, 20017 } ip saddr != 10.83.7.1 drop")
+                .contains(fromHost + " meta l4proto tcp redirect to : tcp dport map { 8501 : 20016, 4646 : 20017 }")
+                .containsSubsequence(
+                        "tcp dport { 8474, 20016, 20017 } " + fromHost + " accept",
+                        "iifname != \"lo\" tcp dport { 8474, 20016, 20017 } drop")
                 .contains("tcp dport { 8474, 20016, 20017 } meta nfproto ipv6 drop");
     }
 
