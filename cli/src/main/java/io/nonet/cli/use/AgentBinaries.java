@@ -1,28 +1,45 @@
 package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.UnfinishedFile;
 import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
 import io.nonet.docker.DockerProvisioner;
+import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The {@code consul} and {@code nomad} programs for this computer. Copies them from the machine image if those run here, else downloads
- * them from HashiCorp, and caches them.
+ * them from HashiCorp, and caches them. A {@link NodeProgram} replaces one that does not start.
  *
  * @param cache the folder for all versions
  * @param platform this computer's platform, as {@link HashicorpReleases#platform} names it
  */
 public record AgentBinaries(Path cache, String platform, Images images, HashicorpReleases releases) {
+    /** macOS may scan a new program for some seconds before it starts. */
+    private static final int START_SECONDS = 30;
+
     /** The machine images of this computer; each has one version of each agent. */
     interface Images {
+        /** The id of an image. */
+        String id(Versions versions);
+
         /** The architecture of an image, such as {@code amd64}; empty if Docker does not report it. */
         String architecture(Versions versions);
 
@@ -56,16 +73,106 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
                 new ImagePrograms(context.engine().get()),
                 new HashicorpReleases(
                         DownloadedPrograms.from(context.environment()).hashicorp()));
+        boolean onDocker = !context.isOnDigitalOcean(cluster.name());
         try {
-            return Optional.of(binaries.folder(versions));
+            return Optional.of(binaries.working(
+                    versions, onDocker, warning -> context.terminal().say("nonet: " + warning)));
         } catch (EnvironmentUnusableException e) {
             // For a cluster on DigitalOcean this computer need not have Docker or the machine image.
-            if (!context.isOnDigitalOcean(cluster.name()) && binaries.imageRunsHere(versions)) {
+            if (onDocker && binaries.imageRunsHere(versions)) {
                 throw e;
             }
             context.terminal().say("nonet: cannot add consul and nomad to PATH. " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /**
+     * A folder with both programs in these versions, in which a {@link NodeProgram} replaces each that does not start.
+     *
+     * @param onDocker whether the cluster's nodes are containers
+     * @throws EnvironmentUnusableException if a program cannot be fetched, or does not start and cannot be replaced
+     */
+    Path working(Versions versions, boolean onDocker, Consumer<String> warnings) {
+        Path folder = folder(versions);
+        Path replaced = folder.resolve("on-node");
+        try {
+            Map<Agent, String> failures = new EnumMap<>(Agent.class);
+            for (Agent agent : Agent.values()) {
+                failureToStart(folder.resolve(agent.label())).ifPresent(failure -> failures.put(agent, failure));
+            }
+            if (failures.isEmpty()) {
+                return folder;
+            }
+            for (Agent agent : Agent.values()) {
+                String version = versions.of(agent);
+                String script = "#!/bin/sh\nexec "
+                        + HumanText.quote(folder.resolve(agent.label()).toString()) + " \"$@\"\n";
+                if (failures.containsKey(agent)) {
+                    String problem = agent.label() + " " + version + " for " + platform
+                            + " does not start on this computer: " + failures.get(agent) + ".";
+                    if (!onDocker) {
+                        throw new EnvironmentUnusableException(
+                                problem, "Install another version yourself, or run it on a node with nonet exec.");
+                    }
+                    warnings.accept(problem + " The command " + agent.label() + " runs the nodes' program instead, in a"
+                            + " container that sees your home folder and the current one.");
+                    script = NodeProgram.script(
+                            agent, images.id(images.with(agent, version)), pathInImage(agent, version));
+                }
+                writeScript(replaced, agent.label(), script);
+            }
+            return replaced;
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot prepare consul and nomad: " + FileErrors.fileAndReason(e),
+                    "Check that " + cache + " is writable and has free space.",
+                    e);
+        }
+    }
+
+    /** Runs {@code version}, unless that has worked before. Nomad 1.6 for macOS crashes at start on Apple's M5 (Nomad's issue 27684). */
+    private static Optional<String> failureToStart(Path program) throws IOException {
+        Path mark = program.resolveSibling("." + program.getFileName() + "-starts");
+        if (Files.exists(mark) && Files.getLastModifiedTime(mark).compareTo(Files.getLastModifiedTime(program)) >= 0) {
+            return Optional.empty();
+        }
+        Process process;
+        try {
+            process = new ProcessBuilder(program.toString(), "version")
+                    .redirectOutput(Redirect.DISCARD)
+                    .redirectError(Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+        try {
+            if (!process.waitFor(START_SECONDS, TimeUnit.SECONDS)) {
+                return Optional.of("\"version\" does not end within " + START_SECONDS + " s");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            process.destroyForcibly();
+        }
+        if (process.exitValue() != 0) {
+            return Optional.of("\"version\" exits with code " + process.exitValue());
+        }
+        Files.writeString(mark, "");
+        return Optional.empty();
+    }
+
+    private static void writeScript(Path folder, String name, String text) throws IOException {
+        try (UnfinishedFile part = UnfinishedFile.in(folder)) {
+            Files.writeString(part.path(), text);
+            Files.setPosixFilePermissions(part.path(), PosixFilePermissions.fromString("rwxr-xr-x"));
+            part.become(folder.resolve(name));
+        }
+    }
+
+    private static String pathInImage(Agent agent, String version) {
+        return "/opt/" + agent.label() + "/" + version + "/" + agent.label();
     }
 
     /**
@@ -83,7 +190,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
             String version = versions.of(agent);
             Versions image = images.with(agent, version);
             if (imageRunsHere(image)) {
-                images.copy(image, "/opt/" + agent.label() + "/" + version + "/" + agent.label(), program);
+                images.copy(image, pathInImage(agent, version), program);
             } else {
                 releases.download(agent.label(), version, platform, program);
             }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
         description = {
             "Prints the environment variables that the consul and nomad commands need to reach a cluster,"
                     + " and a PATH with both programs in the cluster's versions. The programs come from the machine"
-                    + " image, or from HashiCorp if those do not run on this computer.",
+                    + " image, or from HashiCorp if those do not run on this computer. One that does not start here is"
+                    + " replaced by the nodes' program, in a container.",
             "The commands connect to a Consul server and a Nomad server that follow their leaders, or to"
                     + " the agents of one node. If a fault cuts those off, run it again.",
             "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"

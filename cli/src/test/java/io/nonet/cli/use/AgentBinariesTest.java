@@ -9,6 +9,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -84,12 +85,77 @@ class AgentBinariesTest {
         assertThat(cache).isDirectoryNotContaining("glob:**/consul");
     }
 
+    @Test
+    void triesEachProgramOnlyOnce() throws IOException {
+        Path calls = cache.resolve("calls");
+        AgentBinaries binaries = withPrograms("echo consul $1 >>" + calls, "echo nomad $1 >>" + calls);
+        List<String> warnings = new ArrayList<>();
+
+        assertThat(binaries.working(Versions.DEFAULT, true, warnings::add))
+                .isEqualTo(binaries.working(Versions.DEFAULT, true, warnings::add))
+                .isEqualTo(binaries.folder(Versions.DEFAULT));
+
+        assertThat(calls).hasContent("consul version\nnomad version");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void runsTheNodesProgramInsteadOfOneThatCrashes() throws Exception {
+        AgentBinaries binaries = withPrograms("echo own consul $*", "kill -SEGV $$");
+        List<String> warnings = new ArrayList<>();
+
+        Path folder = binaries.working(Versions.DEFAULT, true, warnings::add);
+
+        assertThat(warnings).singleElement().asString().contains("nomad 1.6.3", "139");
+        script(
+                folder.resolve("docker"),
+                "case $* in ps*publish=32801) echo node7 ;; run*) echo $NOMAD_ADDR $* ;; esac");
+        assertThat(output(folder, "consul members")).isEqualTo("own consul members");
+        assertThat(output(folder, "NOMAD_ADDR=https://127.0.0.1:32801 NOMAD_TOKEN=SECRET nomad job run shop.nomad"))
+                .startsWith("https://127.0.0.1:4646 run ")
+                .contains("--entrypoint /opt/nomad/1.6.3/nomad", "--network container:node7", "--env NOMAD_TOKEN")
+                .endsWith(" sha256:1 job run shop.nomad")
+                .doesNotContain("SECRET");
+    }
+
+    @Test
+    void offersNoProgramThatCrashesForDroplets() throws IOException {
+        AgentBinaries binaries = withPrograms("", "exit 2");
+        assertThatThrownBy(() -> binaries.working(Versions.DEFAULT, false, warning -> {}))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("nomad 1.6.3");
+    }
+
+    /** The programs for a Mac, which are these shell commands. */
+    private AgentBinaries withPrograms(String consul, String nomad) throws IOException {
+        AgentBinaries binaries = binaries("Mac OS X", "aarch64");
+        script(binaries.folder(Versions.DEFAULT).resolve("consul"), consul);
+        script(binaries.folder(Versions.DEFAULT).resolve("nomad"), nomad);
+        return binaries;
+    }
+
+    private static void script(Path file, String commands) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + commands + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static String output(Path firstOnPath, String command) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
+        shell.environment().put("PATH", firstOnPath + ":" + System.getenv("PATH"));
+        return new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
     private AgentBinaries binaries(String system, String architecture) {
         return new AgentBinaries(
                 cache, HashicorpReleases.platform(system, architecture), image, new HashicorpReleases(site.address()));
     }
 
     private record TestingImage(List<String> copied) implements AgentBinaries.Images {
+        @Override
+        public String id(Versions versions) {
+            return "sha256:1";
+        }
+
         @Override
         public String architecture(Versions versions) {
             return "arm64";
