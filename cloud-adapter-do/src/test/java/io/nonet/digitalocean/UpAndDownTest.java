@@ -473,7 +473,7 @@ class UpAndDownTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"401, create a new one", "403, needs read and write access", "503, after 15 min"})
+    @CsvSource({"401, create a new one", "403, droplet:create", "503, after 15 min"})
     void namesLeftResourcesAndTheirPriceIfTheApiFails(int status, String remedy) {
         LaunchPlan plan = account.plan();
         TestingAccount.up(account.here(), plan);

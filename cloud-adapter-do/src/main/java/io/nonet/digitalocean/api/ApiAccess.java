@@ -12,6 +12,12 @@ public final class ApiAccess {
     /** The environment variable with the token. */
     public static final String TOKEN = "DIGITALOCEAN_TOKEN";
 
+    /** What a token must allow, as the end of a sentence. From {@code security} of each operation in DigitalOcean's API description. */
+    static final String SCOPES =
+            "Full Access, or these scopes: account:read, actions:read, image:read, regions:read, sizes:read,"
+                    + " droplet:create, droplet:read, droplet:update, droplet:delete, firewall:create, firewall:read, firewall:delete,"
+                    + " ssh_key:create, ssh_key:read, ssh_key:delete, tag:create, tag:read, tag:delete, vpc:create, vpc:read, vpc:delete.";
+
     /** The environment variable with another address of the API, such as that of a proxy. */
     public static final String URL = "DIGITALOCEAN_API_URL";
 
@@ -43,8 +49,8 @@ public final class ApiAccess {
         if (token.isEmpty()) {
             throw new EnvironmentUnusableException(
                     "There is no token for DigitalOcean: " + TOKEN + " is not set.",
-                    "Create a token with read and write access (cloud.digitalocean.com, API, Tokens), and export it as "
-                            + TOKEN + ".");
+                    "Create one (cloud.digitalocean.com, API, Tokens), and export it as " + TOKEN + ". It needs "
+                            + SCOPES);
         }
         URI base = base(environment.get(URL));
         if (!token.matches("[\\x21-\\x7e]+")) {

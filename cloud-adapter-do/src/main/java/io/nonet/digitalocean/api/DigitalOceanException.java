@@ -78,7 +78,7 @@ public final class DigitalOceanException extends RuntimeException implements Jud
             case UNAUTHORIZED ->
                 "\n  What to do: The token in " + ApiAccess.TOKEN
                         + " is wrong, has expired or was revoked; create a new one and export it.";
-            case FORBIDDEN -> "\n  What to do: The token in " + ApiAccess.TOKEN + " needs read and write access.";
+            case FORBIDDEN -> "\n  What to do: The token in " + ApiAccess.TOKEN + " needs " + ApiAccess.SCOPES;
             case TOO_MANY ->
                 "\n  What to do: Wait: a token is limited to 5000 calls an hour, shared by all programs that use it.";
             default -> "";
