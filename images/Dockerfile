@@ -1,10 +1,6 @@
 # The image for the cluster's machines: Debian, a small init and supervised services. Built by images/build.
 ARG BASE
 FROM ${BASE}
-ARG PACKAGES
-# A base image that was made by mmdebstrap already has the packages.
-RUN command -v runsvdir nft haproxy dockerd >/dev/null \
-    || { apt-get update && apt-get install -y --no-install-recommends $(echo "$PACKAGES" | tr , ' ') && rm -rf /var/lib/apt/lists/*; }
 RUN useradd --system --no-create-home --shell /usr/sbin/nologin toxiproxy \
     && rm -rf /etc/runit/runsvdir /etc/service \
     # Nomad looks in /opt/cni/bin for the CNI plugins, which create bridge networks.
@@ -15,6 +11,10 @@ RUN useradd --system --no-create-home --shell /usr/sbin/nologin toxiproxy \
     && find / -xdev -perm /6000 -type f -exec chmod ug-s {} +
 COPY binaries/ /
 COPY rootfs/ /
+# The commands that the image's scripts, Nonet and the agents run, apart from those that every Debian has.
+RUN check-image tini runsvdir runsv sv svlogd chpst nft iptables ip tc curl ps pgrep pkill killall strace perl haproxy nginx \
+    docker dockerd containerd containerd-shim-runc-v2 runc /opt/cni/bin/bridge /opt/cni/bin/firewall /opt/cni/bin/host-local \
+    /opt/cni/bin/loopback /opt/cni/bin/portmap
 ENV CONSUL_HTTP_ADDR=https://127.0.0.1:8501 \
     CONSUL_CACERT=/etc/nonet/tls/ca.pem \
     CONSUL_CLIENT_CERT=/etc/nonet/tls/node.pem \

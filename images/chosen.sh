@@ -57,7 +57,7 @@ add_versions() {
     say "adding Consul $consul and Nomad $nomad to the machine image: seconds, or some minutes to build them from source"
     [ "$consul" = "$CONSUL_VERSION" ] || add_agent consul "$consul"
     [ "$nomad" = "$NOMAD_VERSION" ] || add_agent nomad "$nomad"
-    printf 'FROM %s\nCOPY opt /opt\n' "$image" >"$files/Dockerfile"
+    printf 'FROM %s\nCOPY opt /opt\nRUN check-image\n' "$image" >"$files/Dockerfile"
     docker_build "$files" "$content" "$1"
 }
 

@@ -2,7 +2,8 @@
 # Functions for images/build: they download the programs of the machine image, or build them from source.
 #
 # shellcheck disable=SC2154 # images/build sets these variables: architecture (of the Docker engine), official (whether to download
-# releases), cache and work (folders), files (the folder for an image's files), ready and expected (to count programs).
+# releases), cache and work (folders), files (the folder for an image's files), ready and expected (to count programs),
+# unpacker (an image with Perl, for a computer without unzip).
 
 hashicorp_url=${NONET_HASHICORP_URL:-https://releases.hashicorp.com}
 toxiproxy_url=${NONET_TOXIPROXY_URL:-https://github.com/Shopify/toxiproxy/releases/download}
@@ -55,7 +56,8 @@ hashicorp() { # NAME VERSION
     if command -v unzip >/dev/null; then
         unzip -qo "$work/$archive" "$1" -d "$work"
     else
-        (cd "$work" && jar xf "$archive" "$1")
+        docker run --rm --interactive --network none --entrypoint perl "$unpacker" -MIO::Uncompress::Unzip=:all \
+            -e 'unzip("-", "-", Name => shift) or die "$UnzipError\n"' "$1" <"$work/$archive" >"$work/$1"
     fi
 }
 toxiproxy_release() { # NAME VERSION

@@ -29,7 +29,7 @@ class ImageBuildScriptTest {
                 "image inspect") exit 1 ;;
                 "buildx version") exit 1 ;;
                 "run --rm") exec bash ;;
-                "build --quiet")
+                "build --force-rm")
                     for folder in "$@"; do :; done
                     (cd "$folder" && find . -path './binaries/*' -type f -o -path './opt/*' -type f | sort >>"$CALLS")
                     ;;
@@ -113,7 +113,7 @@ class ImageBuildScriptTest {
         assertThat(scripts.said())
                 .contains("/v1.6.3/fabio-1.6.3-linux_riscv64 has the checksum ")
                 .doesNotContain("SECRET");
-        assertThat(scripts.calls()).doesNotContain("docker build --quiet");
+        assertThat(scripts.calls()).noneMatch(call -> call.startsWith("./binaries/"));
     }
 
     @Test

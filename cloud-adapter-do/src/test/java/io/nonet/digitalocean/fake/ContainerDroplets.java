@@ -140,7 +140,7 @@ public final class ContainerDroplets implements Hardware, AutoCloseable {
             docker.inspectImageCmd(IMAGE).exec();
         } catch (NotFoundException e) {
             throw new EnvironmentUnusableException(
-                    "The engine has no image " + IMAGE + ".", "Build it: images/build --all", e);
+                    "The engine has no image " + IMAGE + ".", "Build it: images/build --droplet", e);
         }
     }
 

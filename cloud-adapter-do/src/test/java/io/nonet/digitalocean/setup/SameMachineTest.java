@@ -34,8 +34,6 @@ class SameMachineTest {
         List<String> expected =
                 new ArrayList<>(List.of(line.substring("packages=".length()).split(",")));
         expected.remove("tini");
-        // Part of Debian's base system. Listed explicitly, since the download needs its modules.
-        expected.add("perl");
         List<String> all = new ArrayList<>(MachineSetUp.PACKAGES);
         all.addAll(MachineSetUp.ENGINE_PACKAGES);
         assertThat(all).containsExactlyInAnyOrderElementsOf(expected);
