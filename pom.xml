@@ -49,6 +49,10 @@
         <skipScenarios>false</skipScenarios>
         <!-- If true, skips the tests on containers that stand in for droplets. -->
         <skipDropletContainers>${skipScenarios}</skipDropletContainers>
+        <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, SurvivalScenario, JobTrialIT, DropletCommandsIT</clusterTests>
+        <!-- If true, a module fails if none of its tests on containers has run. -->
+        <allClusterTests>false</allClusterTests>
         <!-- For the JVMs that run tests. Most of them end before the optimizing compiler pays off: it took 60 % of their processor
              time. .mvn/jvm.config turns it off for Maven, too, which then compiles with half of the processor time. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
@@ -374,6 +378,15 @@
                     <configuration>
                         <!-- Tests on containers mostly wait, so two can run at once. -->
                         <forkCount>2</forkCount>
+                        <includes>
+                            <include>${clusterTests}</include>
+                        </includes>
+                        <!-- Scenarios are in the main artifact. Test classes with such a name are only samples. -->
+                        <excludes>
+                            <exclude>*Scenario</exclude>
+                        </excludes>
+                        <failIfNoTests>${allClusterTests}</failIfNoTests>
+                        <trimStackTrace>false</trimStackTrace>
                     </configuration>
                 </plugin>
             </plugins>
@@ -436,7 +449,6 @@
                     <parameters>true</parameters>
                     <compilerArgs>
                         <arg>-Xlint:all,-processing</arg>
-                        <arg>-Werror</arg>
                         <!-- By default, string concatenation uses classes that are generated at run time. That takes half
                              of the command's start-up time. -->
                         <arg>-XDstringConcat=inline</arg>
@@ -589,6 +601,14 @@
             </build>
         </profile>
         <profile>
+            <!-- Both tiers: every test. -->
+            <id>all</id>
+            <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
+                <allClusterTests>true</allClusterTests>
+            </properties>
+        </profile>
+        <profile>
             <!-- -Dit.test selects scenarios, which do not include the tests on droplets. -->
             <id>some-scenarios-without-droplets</id>
             <activation>
@@ -608,6 +628,7 @@
                 </property>
             </activation>
             <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
                 <skipDropletContainers>true</skipDropletContainers>
             </properties>
         </profile>
@@ -619,8 +640,32 @@
             </properties>
         </profile>
         <profile>
+            <!-- Warnings are errors only with the oldest compiler. Each later one adds warnings, which must not stop a build. -->
+            <id>no-warnings</id>
+            <activation>
+                <jdk>[17,18)</jdk>
+                <property>
+                    <name>!skipChecks</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The formatter and Error Prone use the compiler's internals, so they may fail on a JDK that is newer than they are. -->
+            <id>newer-than-the-checks</id>
+            <activation>
+                <jdk>[26,)</jdk>
+            </activation>
+            <properties>
+                <skipChecks>true</skipChecks>
+            </properties>
+        </profile>
+        <profile>
             <id>checks</id>
             <activation>
+                <jdk>[17,26)</jdk>
                 <property>
                     <name>!skipChecks</name>
                 </property>

@@ -128,6 +128,10 @@
                             <classpathPrefix>lib/</classpathPrefix>
                             <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                         </manifest>
+                        <!-- From JDK 24 on, loading native code prints a warning without it. docker-java uses JNA. -->
+                        <manifestEntries>
+                            <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                        </manifestEntries>
                     </archive>
                 </configuration>
             </plugin>
@@ -268,10 +272,8 @@
                         <configuration>
                             <skipITs>${skipCommandTests}</skipITs>
                             <excludes>
-                                <exclude>**/*Droplet*IT.java</exclude>
+                                <exclude>*Scenario, *Droplet*IT</exclude>
                             </excludes>
-                            <failIfNoTests>${someCommandTestRuns}</failIfNoTests>
-                            <trimStackTrace>false</trimStackTrace>
                             <environmentVariables>
                                 <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
                             </environmentVariables>
@@ -289,11 +291,9 @@
                         </goals>
                         <configuration>
                             <skipITs>${skipDropletContainers}</skipITs>
-                            <includes>
-                                <include>**/Droplet*IT.java</include>
-                            </includes>
-                            <failIfNoTests>true</failIfNoTests>
-                            <trimStackTrace>false</trimStackTrace>
+                            <excludes>
+                                <exclude>%regex[.*/(?!Droplet)[^/]*]</exclude>
+                            </excludes>
                         </configuration>
                     </execution>
                 </executions>
@@ -305,10 +305,39 @@
         <!-- If true, skips the release archive and the Debian package, which the program itself does not need. -->
         <assembly.skipAssembly>false</assembly.skipAssembly>
         <skipCommandTests>${skipScenarios}</skipCommandTests>
-        <someCommandTestRuns>true</someCommandTestRuns>
     </properties>
 
     <profiles>
+        <!-- Also makes the release archive with a Java runtime of its own, for this computer's platform. -->
+        <profile>
+            <id>standalone</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>exec-maven-plugin</artifactId>
+                        <version>3.5.1</version>
+                        <executions>
+                            <execution>
+                                <id>archive-with-runtime</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>exec</goal>
+                                </goals>
+                                <configuration>
+                                    <executable>${project.basedir}/src/main/assembly/add-runtime</executable>
+                                    <arguments>
+                                        <argument>${java.home}</argument>
+                                        <argument>${project.build.directory}</argument>
+                                        <argument>${project.version}</argument>
+                                    </arguments>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- Runs the tests of droplets on the real DigitalOcean instead of containers, which costs some cents. Without a
              token, it prints that nothing was tested. -->
         <profile>
@@ -338,7 +367,7 @@
                                                 <equals arg1="${env.DIGITALOCEAN_TOKEN}" arg2="" trim="true" />
                                             </or>
                                         </condition>
-                                        <condition property="live" value="DigitalOcean: DIGITALOCEAN_TOKEN is not set, so nothing was tried on the real API. Make a token that may read and write (cloud.digitalocean.com, API, Tokens), and export it as DIGITALOCEAN_TOKEN." else="DigitalOcean: launching a cluster on the account of DIGITALOCEAN_TOKEN, working on it, and removing it.">
+                                        <condition property="live" value="DigitalOcean: DIGITALOCEAN_TOKEN is not set, so nothing was tried on the real API. Make a token with the scopes in docs/droplets.md, and export it as DIGITALOCEAN_TOKEN." else="DigitalOcean: launching a cluster on the account of DIGITALOCEAN_TOKEN, working on it, and removing it.">
                                             <isset property="skipITs" />
                                         </condition>
                                         <echo level="warning" message="${live}" />
@@ -362,7 +391,6 @@
                                         <include>**/LiveDropletsIT.java</include>
                                     </includes>
                                     <failIfNoTests>true</failIfNoTests>
-                                    <trimStackTrace>false</trimStackTrace>
                                 </configuration>
                             </execution>
                         </executions>
@@ -391,7 +419,6 @@
                 </property>
             </activation>
             <properties>
-                <someCommandTestRuns>false</someCommandTestRuns>
                 <!-- No test in a group needs the release archive. -->
                 <assembly.skipAssembly>true</assembly.skipAssembly>
             </properties>

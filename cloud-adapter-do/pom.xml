@@ -141,8 +141,6 @@
                         </goals>
                         <configuration>
                             <skipITs>${skipDropletContainers}</skipITs>
-                            <failIfNoTests>true</failIfNoTests>
-                            <trimStackTrace>false</trimStackTrace>
                         </configuration>
                     </execution>
                 </executions>

@@ -62,32 +62,14 @@
 
     <properties>
         <nonet.ryuk>false</nonet.ryuk>
-        <skipExamples>${skipScenarios}</skipExamples>
+        <skipExamples>true</skipExamples>
     </properties>
 
     <profiles>
-        <!-- Both profiles are for builds that run only some scenarios. The examples are not scenarios, so these builds skip
-             them. -->
         <profile>
-            <id>some-scenarios-only</id>
-            <activation>
-                <property>
-                    <name>it.test</name>
-                </property>
-            </activation>
+            <id>all</id>
             <properties>
-                <skipExamples>true</skipExamples>
-            </properties>
-        </profile>
-        <profile>
-            <id>some-groups-only</id>
-            <activation>
-                <property>
-                    <name>groups</name>
-                </property>
-            </activation>
-            <properties>
-                <skipExamples>true</skipExamples>
+                <skipExamples>${skipScenarios}</skipExamples>
             </properties>
         </profile>
     </profiles>

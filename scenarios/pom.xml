@@ -124,8 +124,6 @@
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <skipITs>${skipScenarios}</skipITs>
-                    <failIfNoTests>true</failIfNoTests>
-                    <trimStackTrace>false</trimStackTrace>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <environmentVariables>
                         <!-- Ryuk is an image that has to be pulled. Without it, clusters are removed when the run ends or
@@ -155,9 +153,10 @@
                             <forkCount>${scenarios.forks}</forkCount>
                             <!-- Runs most classes with the same topology one after the other, which saves launches. -->
                             <runOrder>alphabetical</runOrder>
-                            <includes>
-                                <include>**/*Scenario.class</include>
-                            </includes>
+                            <excludes combine.self="override">
+                                <exclude>*IT</exclude>
+                            </excludes>
+                            <failIfNoTests>${someScenarioRuns}</failIfNoTests>
                         </configuration>
                     </execution>
                     <execution>
@@ -168,11 +167,7 @@
                         </goals>
                         <configuration>
                             <skipITs>${skipExtensionTests}</skipITs>
-                            <failIfNoTests>${someExtensionTestRuns}</failIfNoTests>
                             <forkCount>${scenarios.forks}</forkCount>
-                            <includes>
-                                <include>**/*IT.class</include>
-                            </includes>
                             <systemPropertyVariables>
                                 <nonet.repeat>mvn -B verify -pl scenarios -am -DskipScenarios -DskipExtensionTests=false -Dit.test={test} -Dnonet.seed={seed}</nonet.repeat>
                             </systemPropertyVariables>
@@ -220,7 +215,7 @@
         <runs.since>${maven.build.timestamp}</runs.since>
         <scenarios.forks>2</scenarios.forks>
         <skipExtensionTests>${skipScenarios}</skipExtensionTests>
-        <someExtensionTestRuns>true</someExtensionTestRuns>
+        <someScenarioRuns>true</someScenarioRuns>
     </properties>
 
     <profiles>
@@ -238,16 +233,15 @@
             </properties>
         </profile>
         <profile>
-            <!-- -Dgroups=smoke selects fast tests of all kinds. Other groups may contain only scenarios, so the tests of
-                 the extension may find nothing to run. -->
-            <id>some-groups-only</id>
+            <!-- -DclusterTests selects tests of all modules, which need not include a scenario. -->
+            <id>some-cluster-tests-only</id>
             <activation>
                 <property>
-                    <name>groups</name>
+                    <name>clusterTests</name>
                 </property>
             </activation>
             <properties>
-                <someExtensionTestRuns>false</someExtensionTestRuns>
+                <someScenarioRuns>false</someScenarioRuns>
             </properties>
         </profile>
     </profiles>

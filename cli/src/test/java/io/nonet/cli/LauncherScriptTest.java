@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class LauncherScriptTest {
             mkdir -p cli/target/lib && touch cli/target/nonet.jar cli/target/lib/one.jar cli/target/nonet.built
             """;
     private static final String JAVA = """
+            [ "$1" != -version ] || { echo 'openjdk version "25" 2025-09-16' >&2; exit; }
             for argument in "$@"; do
                 case $argument in
                     -XX:ArchiveClassesAtExit=*) echo classes >"${argument#*=}" ;;
@@ -83,7 +85,7 @@ class LauncherScriptTest {
 
     @Test
     void launchesNothingWhenTheWarmUpIsInterrupted() throws Exception {
-        scripts.standIn("java", INTERRUPTED);
+        scripts.standIn("java", JAVA.lines().findFirst().orElseThrow() + "\n" + INTERRUPTED);
         assertThat(nonet("up")).isEqualTo(130);
         scripts.standIn("java", JAVA);
         scripts.forgetCalls();
@@ -144,7 +146,72 @@ class LauncherScriptTest {
     void verifyNeedsDockerAndImage() throws Exception {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --all", "mvn -B verify");
+        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify");
+    }
+
+    @Test
+    void verifyAllNeedsAllImages() throws Exception {
+        scripts.standIn("ssh", "");
+        assertThat(nonet("verify", "--all", "-DskipChecks")).isZero();
+        assertThat(scripts.calls()).containsExactly("image --check --all", "mvn -B verify -Pall -DskipChecks");
+    }
+
+    @Test
+    void runsTheJavaThatBuiltTheProgram() throws Exception {
+        scripts.script("jdk/bin/javac", "#!/bin/bash\necho javac 25\n");
+        scripts.script("jdk/bin/java", "#!/bin/bash\n" + JAVA);
+        scripts.standIn("java", "exit 1\n");
+        assertThat(scripts.run(Map.of("JAVA_HOME", folder.resolve("jdk").toString()), "nonet", "status"))
+                .isZero();
+        assertThat(scripts.calls()).endsWith("java status");
+    }
+
+    @Test
+    void releaseWithARuntimeNeedsNoJava() throws Exception {
+        makeRelease();
+        scripts.script("runtime/bin/java", "#!/bin/bash\n" + JAVA);
+        assertThat(nonet("status")).as(scripts.said()).isZero();
+        assertThat(scripts.calls()).endsWith("java with archive", "java status");
+    }
+
+    @Test
+    void releaseWithoutARuntimeSaysWhichJavaIsNeeded() throws Exception {
+        makeRelease();
+        assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("Java 17 or newer, found none");
+        scripts.standIn("java", "echo 'java version \"1.8.0_392\"' >&2\n");
+        assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("found 1.8.0_392");
+    }
+
+    @Test
+    void refusesARuntimeOfAnotherPlatform() throws Exception {
+        makeRelease();
+        scripts.script("runtime/bin/java", "#!/bin/bash\nexit 126\n");
+        assertThat(nonet("status")).isEqualTo(ExitCode.UNUSABLE);
+    }
+
+    /** Turns the folder into an unpacked release on a computer without Java. */
+    private void makeRelease() throws IOException {
+        for (String file : List.of("pom.xml", "bin/java", "bin/javac", "bin/mvn")) {
+            Files.delete(folder.resolve(file));
+        }
+        scripts.script("program/nonet.jar", "");
+        scripts.script("program/lib/one.jar", "");
+        scripts.real("ls");
+        scripts.real("cksum");
+    }
+
+    /** Like Go programs, this command ignores alarms. Its child would keep the output open. */
+    @Test
+    @Timeout(30)
+    void timeLimitEndsACommandThatIgnoresAlarms() throws Exception {
+        scripts.script("limited", """
+                #!/bin/bash
+                source "$HOME/images/host.sh"
+                said=$(within 1 bash -c 'trap "" ALRM TERM; sleep 60; echo late')
+                """);
+        assertThat(scripts.run(Map.of(), "limited")).isEqualTo(124);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 public final class NotReadyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    @SuppressWarnings("serial") // The lists of List.of and List.copyOf are serializable.
     private final List<String> problems;
 
     /** @param problems empty if the cluster became ready just after the limit; the message then says so */
