@@ -14,7 +14,8 @@ COPY rootfs/ /
 # The commands that the image's scripts, Nonet and the agents run, apart from those that every Debian has.
 RUN check-image tini runsvdir runsv sv svlogd chpst nft iptables ip tc curl ps pgrep pkill killall strace perl haproxy nginx \
     docker dockerd containerd containerd-shim-runc-v2 runc /opt/cni/bin/bridge /opt/cni/bin/firewall /opt/cni/bin/host-local \
-    /opt/cni/bin/loopback /opt/cni/bin/portmap
+    /opt/cni/bin/loopback /opt/cni/bin/portmap \
+    && chpst -u toxiproxy toxiproxy-server --version
 ENV CONSUL_HTTP_ADDR=https://127.0.0.1:8501 \
     CONSUL_CACERT=/etc/nonet/tls/ca.pem \
     CONSUL_CLIENT_CERT=/etc/nonet/tls/node.pem \

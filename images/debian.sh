@@ -20,7 +20,7 @@ get_debian() {
     refusal="$DEBIAN_IMAGE cannot be pulled: ${refusal##*$'\n'}"
     say "$refusal"
     command -v apt-get >/dev/null || missing "$refusal" "try again when the registry answers, or: docker load -i FILE, with that image in it"
-    need mmdebstrap "$refusal" "mmdebstrap uidmap" "" ""
+    need mmdebstrap "$refusal" "mmdebstrap uidmap debian-archive-keyring" "" ""
     [ "$(id -u)" = 0 ] || need newuidmap "without root mmdebstrap needs it" uidmap "" ""
     make_debian
 }
@@ -34,7 +34,7 @@ make_debian() {
     quietly on_standard_streams mmdebstrap --architectures="$architecture" --variant=minbase --include=usr-is-merged \
         --hook-dir=/usr/share/mmdebstrap/hooks/merged-usr --aptopt='Acquire::Retries "5"' \
         --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-        "$DEBIAN_SUITE" "$work/debian.tar" || missing "mmdebstrap cannot make Debian" "see its words above"
+        "$DEBIAN_SUITE" "$work/debian.tar" || missing "mmdebstrap cannot make Debian" "see its words above. On Ubuntu it needs the package debian-archive-keyring"
     # As in the official image, packages start no services. mmdebstrap would delete this file if a hook wrote it.
     mkdir -p "$work/usr/sbin"
     printf '#!/bin/sh\nexit 101\n' >"$work/usr/sbin/policy-rc.d"

@@ -167,6 +167,25 @@ class LauncherScriptTest {
     }
 
     @Test
+    void ignoresAnOlderJavaThatIsSetForOtherPrograms() throws Exception {
+        makeRelease();
+        scripts.standIn("java", JAVA);
+        scripts.script("old/bin/java", "#!/bin/bash\nexit 1\n");
+        scripts.script("old/release", "JAVA_VERSION=\"11.0.2\"\n");
+        assertThat(scripts.run(Map.of("JAVA_HOME", folder.resolve("old").toString()), "nonet", "status"))
+                .isZero();
+        assertThat(scripts.calls()).endsWith("java status");
+    }
+
+    @Test
+    void verifyRefusesATestThatDoesNotExist() throws Exception {
+        scripts.script("cli/src/FaultsIT.java", "");
+        assertThat(nonet("verify", "-DclusterTests=FaultsIT,FaultIT")).isEqualTo(ExitCode.USAGE);
+        assertThat(scripts.said()).contains("'FaultIT'");
+        assertThat(scripts.calls()).isEmpty();
+    }
+
+    @Test
     void releaseWithARuntimeNeedsNoJava() throws Exception {
         makeRelease();
         scripts.script("runtime/bin/java", "#!/bin/bash\n" + JAVA);

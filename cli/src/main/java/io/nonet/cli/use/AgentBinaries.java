@@ -90,12 +90,12 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
     /**
      * A folder with both programs in these versions, in which a {@link NodeProgram} replaces each that does not start.
      *
-     * @param onDocker whether the cluster's nodes are containers
-     * @throws EnvironmentUnusableException if a program cannot be fetched, or does not start and cannot be replaced
+     * @param onDocker whether the cluster's nodes are containers; if not, such a program is left out
+     * @throws EnvironmentUnusableException if a program cannot be fetched or written
      */
     Path working(Versions versions, boolean onDocker, Consumer<String> warnings) {
         Path folder = folder(versions);
-        Path replaced = folder.resolve("on-node");
+        Path replaced = folder.resolve(onDocker ? "on-node" : "working");
         try {
             Map<Agent, String> failures = new EnumMap<>(Agent.class);
             for (Agent agent : Agent.values()) {
@@ -112,8 +112,8 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
                     String problem = agent.label() + " " + version + " for " + platform
                             + " does not start on this computer: " + failures.get(agent) + ".";
                     if (!onDocker) {
-                        throw new EnvironmentUnusableException(
-                                problem, "Install another version yourself, or run it on a node with nonet exec.");
+                        warnings.accept(problem + " Install another version, or run it on a node with nonet exec.");
+                        continue;
                     }
                     warnings.accept(problem + " The command " + agent.label() + " runs the nodes' program instead, in a"
                             + " container that sees your home folder and the current one.");

@@ -7,6 +7,7 @@ import io.nonet.topology.Port;
 /**
  * A script that stands in for a {@code consul} or {@code nomad} program that does not start on this computer. It runs the nodes' program
  * in a container that shares the network of the node to which the shell is connected, and sees the user's files.
+ * It reaches the agent from inside the node, so faults of {@code host} do not hit it.
  */
 final class NodeProgram {
     private static final String SCRIPT = """
@@ -15,14 +16,16 @@ final class NodeProgram {
             image=%s program=%s variable=%s port=%d authority=%s
             address=${!variable:-}
             node=$(docker ps --quiet --filter label=nonet.node --filter "publish=${address##*:}" 2>/dev/null)
-            options=(--network none)
-            [ -z "$node" ] || options=(--network "container:$node")
+            options=(--network host)
+            if [ -n "$node" ] && [[ $address = *//127.0.0.1:* ]]; then
+                options=(--network "container:$node")
+                export "$variable=https://127.0.0.1:$port"
+            fi
             while read -r folder; do
                 [ ! -d "$folder" ] || [ "$folder" = / ] || options+=(--volume "$folder:$folder")
             done < <(printf '%%s\\n' "$HOME" "$PWD" "$(dirname "${!authority:-/}")" | sort -u)
             for name in "${!CONSUL_@}" "${!NOMAD_@}" HOME; do options+=(--env "$name"); done
             if [ -t 0 ] && [ -t 1 ]; then options+=(--tty); fi
-            export "$variable=https://127.0.0.1:$port"
             exec docker run --rm --interactive --init --userns host --security-opt label=disable --stop-signal TERM \\
                 --user "$(id -u):$(id -g)" --workdir "$PWD" --entrypoint "$program" "${options[@]}" "$image" "$@"
             """;

@@ -119,11 +119,14 @@ class AgentBinariesTest {
     }
 
     @Test
-    void offersNoProgramThatCrashesForDroplets() throws IOException {
-        AgentBinaries binaries = withPrograms("", "exit 2");
-        assertThatThrownBy(() -> binaries.working(Versions.DEFAULT, false, warning -> {}))
-                .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("nomad 1.6.3");
+    void offersOnlyTheProgramThatStartsForDroplets() throws IOException {
+        List<String> warnings = new ArrayList<>();
+
+        Path folder = withPrograms("", "exit 2").working(Versions.DEFAULT, false, warnings::add);
+
+        assertThat(folder.resolve("consul")).isExecutable();
+        assertThat(folder.resolve("nomad")).doesNotExist();
+        assertThat(warnings).singleElement().asString().contains("nomad 1.6.3");
     }
 
     /** The programs for a Mac, which are these shell commands. */
