@@ -302,8 +302,7 @@ public final class DockerProvisioner implements Provisioner {
 
     /** The environment variables that the {@code docker} command needs to use the same engine. */
     public Map<String, String> dockerVariables() {
-        EngineConnection engine = connection();
-        return engine.knownToDocker ? Map.of() : Map.of("DOCKER_HOST", engine.host.toString());
+        return connection().dockerVariables();
     }
 
     /** The versions of Consul and Nomad for which machine images exist. */

@@ -307,6 +307,11 @@ public final class EngineConnection {
         }
     }
 
+    /** The variables with which the {@code docker} command uses this engine. */
+    Map<String, String> dockerVariables() {
+        return knownToDocker ? Map.of() : Map.of("DOCKER_HOST", host.toString());
+    }
+
     boolean isDefaultSocket() {
         return host.getScheme().equals("unix")
                 && (host.getPath().equals(DEFAULT_SOCKET.toString())

@@ -6,10 +6,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
-import org.testcontainers.utility.RegistryAuthLocator;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
@@ -76,7 +73,13 @@ final class Ryuk {
     private static Socket start(EngineConnection engine) {
         DockerClient docker = engine.connect();
         String name = "nonet-ryuk-" + DockerClientFactory.SESSION_ID;
-        try (CreateContainerCmd create = docker.createContainerCmd(pull(docker))) {
+        String image = ImageNameSubstitutor.instance().apply(IMAGE).asCanonicalNameString();
+        try {
+            docker.inspectImageCmd(image).exec();
+        } catch (NotFoundException e) {
+            pull(engine, image);
+        }
+        try (CreateContainerCmd create = docker.createContainerCmd(image)) {
             boolean sameKernel = System.getProperty("os.version", "")
                     .equals(docker.infoCmd().exec().getKernelVersion());
             String socket = socketToMount(engine.host, sameKernel, System.getenv());
@@ -98,33 +101,33 @@ final class Ryuk {
                     .atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> register(port(docker, name)), Socket::isConnected);
-        } catch (DockerException | DockerClientException | ConditionTimeoutException e) {
+        } catch (DockerException | ConditionTimeoutException e) {
             ClusterResources.removeContainer(docker, name);
             throw notStarted(String.valueOf(e.getMessage()).strip(), e);
         }
     }
 
-    /** Returns the image's name, once the engine has it. */
-    private static String pull(DockerClient docker) {
-        DockerImageName image = ImageNameSubstitutor.instance().apply(IMAGE);
-        String name = image.asCanonicalNameString();
+    /** Pulls with the {@code docker} command, which knows the user's logins. Testcontainers would look for an engine to find them. */
+    private static void pull(EngineConnection engine, String image) {
+        ProcessBuilder command = new ProcessBuilder("docker", "pull", "--quiet", image).redirectErrorStream(true);
+        command.environment().putAll(engine.dockerVariables());
         try {
-            docker.inspectImageCmd(name).exec();
-            return name;
-        } catch (NotFoundException missing) {
-            AuthConfig login = RegistryAuthLocator.instance().lookupAuthConfig(image, new AuthConfig());
+            Process process = command.start();
             try {
-                if (docker.pullImageCmd(name)
-                        .withAuthConfig(login)
-                        .start()
-                        .awaitCompletion(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-                    return name;
+                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+                    throw new IOException("no answer within " + LIMIT.toSeconds() + " s");
                 }
-                throw notStarted(name + " was not pulled within " + LIMIT.toSeconds() + " s", missing);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw notStarted("interrupted", e);
+                if (process.exitValue() != 0) {
+                    throw new IOException(new String(process.getInputStream().readAllBytes(), UTF_8).strip());
+                }
+            } finally {
+                process.destroyForcibly();
             }
+        } catch (IOException e) {
+            throw notStarted("cannot pull " + image + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw notStarted("interrupted", e);
         }
     }
 
