@@ -124,7 +124,7 @@ release() {
     [ "$official" = yes ] || missing "$1 $2 cannot be built from source here, and NONET_OFFICIAL=no forbids its release" \
         "unset NONET_OFFICIAL, or build it yourself and name its folder: --binaries DIR"
     if ! hashicorp "$1" "$2"; then
-        problem=${refusal:-the archive of $1 $2 cannot be unpacked}
+        problem=$refusal
         require_release "$1" "$2"
         missing "$problem" "try again, name a mirror with NONET_HASHICORP_URL, or name a folder with the program: --binaries DIR"
     fi

@@ -58,7 +58,7 @@ hashicorp() { # NAME VERSION
     else
         docker run --rm --interactive --network none --entrypoint perl "$unpacker" -MIO::Uncompress::Unzip=:all \
             -e 'unzip("-", "-", Name => shift) or die "$UnzipError\n"' "$1" <"$work/$archive" >"$work/$1"
-    fi
+    fi || { refusal="$archive cannot be unpacked" && say "$refusal" && return 1; }
 }
 toxiproxy_release() { # NAME VERSION
     local binary=$1-linux-$architecture
