@@ -292,7 +292,8 @@
                         <configuration>
                             <skipITs>${skipDropletContainers}</skipITs>
                             <excludes>
-                                <exclude>%regex[.*/(?!Droplet)[^/]*]</exclude>
+                                <!-- Every class that is not named Droplet…; Failsafe allows no negation here. -->
+                                <exclude>%regex[.*/([^D/]|D[^r/])[^/]*]</exclude>
                             </excludes>
                         </configuration>
                     </execution>
