@@ -31,7 +31,13 @@
             <includes>
                 <include>README.md</include>
                 <include>CHANGELOG.md</include>
+                <include>CONTRIBUTING.md</include>
                 <include>docs/**</include>
+                <!-- The files that the README and the docs use in their commands. -->
+                <include>examples/*.yaml</include>
+                <include>examples/own-job-test/pom.xml</include>
+                <include>examples/own-job-test/*.hcl</include>
+                <include>examples/own-job-test/src/**</include>
             </includes>
         </fileSet>
     </fileSets>
