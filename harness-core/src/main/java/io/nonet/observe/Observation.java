@@ -472,6 +472,7 @@ public sealed interface Observation {
      * @param backAfter the time until the job's full count was healthy again: 0 if it always was, empty if it never was
      * @param leftOver what was left behind, as text
      * @param advice proposed changes of the job file
+     * @param details which job it was, what the verdict covers, and what was found; empty in runs of earlier releases
      */
     @JsonTypeName("job-tried")
     record JobTried(
@@ -483,11 +484,117 @@ public sealed interface Observation {
             @JsonProperty("longestSilenceNanos") Optional<Duration> longestSilence,
             @JsonProperty("backAfterNanos") Optional<Duration> backAfter,
             List<String> leftOver,
-            List<Advice> advice)
+            List<Advice> advice,
+            Optional<Details> details)
             implements Observation {
         public JobTried {
             leftOver = List.copyOf(leftOver);
             advice = List.copyOf(advice);
+            requireNonNull(details, "details");
+        }
+
+        public JobTried(
+                String disturbance,
+                Verdict verdict,
+                String reason,
+                Optional<Integer> requests,
+                Optional<Integer> failedRequests,
+                Optional<Duration> longestSilence,
+                Optional<Duration> backAfter,
+                List<String> leftOver,
+                List<Advice> advice) {
+            this(
+                    disturbance,
+                    verdict,
+                    reason,
+                    requests,
+                    failedRequests,
+                    longestSilence,
+                    backAfter,
+                    leftOver,
+                    advice,
+                    Optional.empty());
+        }
+
+        /** What was found; none in runs of earlier releases. */
+        public List<Finding> findings() {
+            return details.map(Details::findings).orElse(List.of());
+        }
+
+        /** Whether the job came back, but no request and no check showed that it works. */
+        public boolean cameBackUnchecked() {
+            return verdict == Verdict.INCONCLUSIVE
+                    && findings().stream().anyMatch(finding -> finding.id().equals(Finding.NOT_CHECKED));
+        }
+
+        /**
+         * What a verdict covers, and what it rests on.
+         *
+         * @param job the job's id
+         * @param file the name of the job's file
+         * @param asked each request and check, such as {@code GET /health of service web}
+         * @param notChecked what nobody checked
+         * @param singles how each group with a single instance fared
+         */
+        public record Details(
+                String job,
+                String file,
+                List<String> asked,
+                List<String> notChecked,
+                List<Finding> findings,
+                List<Single> singles) {
+            public Details {
+                requireNonNull(job, "job");
+                requireNonNull(file, "file");
+                asked = List.copyOf(asked);
+                notChecked = List.copyOf(notChecked);
+                findings = List.copyOf(findings);
+                singles = List.copyOf(singles);
+            }
+        }
+
+        /**
+         * Something that was found.
+         *
+         * @param id stable, such as {@code two-at-once}; {@code docs/try.md} lists them
+         * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
+         * @param duration how long it lasted, where that is known
+         */
+        public record Finding(
+                String id, String kind, String text, @JsonProperty("durationNanos") Optional<Duration> duration) {
+            /** The kind of a reason why the job did not survive. */
+            public static final String FAILURE = "failure";
+            /** The kind of what Nomad or the job did that led to a failure. */
+            public static final String CAUSE = "cause";
+            /** The kind of what the job's team should know, whatever the verdict. */
+            public static final String NOTE = "note";
+            /** The id of the note that nothing showed whether the job works. */
+            public static final String NOT_CHECKED = "not-checked";
+
+            public Finding {
+                requireNonNull(id, "id");
+                requireNonNull(kind, "kind");
+                requireNonNull(text, "text");
+                requireNonNull(duration, "duration");
+            }
+        }
+
+        /**
+         * How a group with a single instance fared.
+         *
+         * @param downFor the longest time in which it did not work
+         * @param withData whether it has the data that it wrote; empty if it wrote none, or did not come back
+         */
+        public record Single(
+                String group,
+                @JsonProperty("downForNanos") Duration downFor,
+                boolean cameBack,
+                Optional<Boolean> withData) {
+            public Single {
+                requireNonNull(group, "group");
+                requireNonNull(downFor, "downFor");
+                requireNonNull(withData, "withData");
+            }
         }
 
         /**
