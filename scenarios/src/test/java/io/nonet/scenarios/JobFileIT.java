@@ -73,4 +73,79 @@ class JobFileIT {
         assertThat(reader.exec(Duration.ofSeconds(20), List.of("ls", "/run")).stdout())
                 .doesNotContain("nonet-job");
     }
+
+    @Test
+    void filesThatTheJobDoesNotReadDoNotCount(Cluster cluster) throws IOException {
+        writeLarge("dump.sql");
+        writeLarge("runs/1/run.json");
+        writeMany("node_modules");
+        write("runs/app.conf", "from runs");
+        write("conf/a b.conf", "a");
+        write("conf/deep/b.conf", "b");
+        write(".hidden/next", "conf/a b.conf");
+        Files.write(folder.resolve("picture"), new byte[] {(byte) 0xff});
+
+        assertThat(evaluate(cluster, "file(\"runs/app.conf\")")).isEqualTo("from runs");
+        assertThat(evaluate(cluster, "file(\"${var.dir}/deep/b.conf\")")).isEqualTo("b");
+        assertThat(evaluate(cluster, "file(file(abspath(\".hidden/next\")))")).isEqualTo("a");
+        assertThat(evaluate(cluster, "try(file(\"${var.dir}/a b.conf\"), file(\"dump.sql\"), \"none\")"))
+                .isEqualTo("a");
+        assertThat(evaluate(cluster, "try(file(\"${var.dir}/absent\"), \"none\")"))
+                .isEqualTo("none");
+        assertThat(evaluate(cluster, "join(\",\", [for f in [\"dump.sql\", \"picture\", \"absent\"] : fileexists(f)])"))
+                .isEqualTo("true,true,false");
+        assertThat(evaluate(
+                        cluster, "join(\",\", [for f in fileset(var.dir, \"**/*.conf\") : file(\"${var.dir}/${f}\")])"))
+                .isEqualTo("a,b");
+        assertThat(evaluate(cluster, "length(fileset(\".\", \"node_modules/*\"))"))
+                .isEqualTo("2001");
+    }
+
+    @Test
+    void refusesAJobThatReadsTooMuchOrOutsideItsFolder(Cluster cluster) throws IOException {
+        writeLarge("dump.sql");
+        writeMany("conf");
+
+        assertThatThrownBy(() -> evaluate(cluster, "try(file(\"dump.sql\"), \"none\")"))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("reads more than 2000 files or 8 MB; dump.sql exceeds the limit");
+        assertThatThrownBy(() -> evaluate(cluster, "join(\"\", [for f in fileset(\".\", \"conf/*\") : file(f)])"))
+                .hasMessageContaining("reads more than 2000 files or 8 MB");
+        assertThatThrownBy(() -> evaluate(cluster, "file(\"../" + folder.getFileName() + "/conf/1\")"))
+                .hasMessageContainingAll("no file exists at", "its own folder and below");
+    }
+
+    /** The value of an expression in a job file in the folder. */
+    private String evaluate(Cluster cluster, String expression) throws IOException {
+        Path file = write("job.nomad", """
+                variable "dir" {}
+                job "values" {
+                  meta {
+                    value = %s
+                  }
+                }
+                """.formatted(expression));
+        return JobFile.read(file)
+                .withVariable("dir", "conf")
+                .parse(cluster)
+                .json()
+                .at("/Meta/value")
+                .asText();
+    }
+
+    private void writeLarge(String name) throws IOException {
+        write(name, "x".repeat(9 << 20));
+    }
+
+    private void writeMany(String subfolder) throws IOException {
+        for (int i = 0; i <= 2000; i++) {
+            write(subfolder + "/" + i, "x");
+        }
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
 }

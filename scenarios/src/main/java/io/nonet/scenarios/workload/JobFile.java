@@ -20,12 +20,9 @@ import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,8 +53,6 @@ public record JobFile(
         JobNeeds needs) {
     /** Nomad's name for job files that it gets over its API. */
     private static final String NAME_AT_NOMAD = "input.hcl";
-    /** Calls of {@code file}, {@code fileexists}, {@code fileset}, {@code filebase64} and {@code templatefile}. */
-    private static final Pattern FILE_FUNCTIONS = Pattern.compile("file(exists|set|base64)?\\s*\\(");
 
     /** A text in a file of variables, in HCL or JSON. */
     private static final Pattern TEXT_VALUE = Pattern.compile("[=:]\\s*\"([^\"\\n]*)\"");
@@ -65,8 +60,6 @@ public record JobFile(
     /** Shorter values, such as {@code 3} or {@code info}, occur in many texts that have nothing to do with them. */
     private static final int SHORTEST_SECRET = 8;
 
-    private static final int MAX_FILES = 2000;
-    private static final long MAX_BYTES = 8 << 20;
     private static final Duration PARSE_TIMEOUT = Duration.ofSeconds(20);
 
     public JobFile {
@@ -94,7 +87,7 @@ public record JobFile(
     }
 
     /**
-     * Reads a user's job file. It may call {@code file()} and similar functions for text files in its folder and below. Variables such as
+     * Reads a user's job file. It may call {@code file()} and similar functions for files in its folder and below. Variables such as
      * {@code NOMAD_VAR_count=2} are taken from the environment.
      *
      * @throws JobFileException if the file is missing, empty or binary, or is a pipe, which could not be read a second time
@@ -148,10 +141,10 @@ public record JobFile(
     /**
      * Has Nomad parse the file, with its variables and the files that it reads.
      *
-     * <p>The first Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files are
-     * copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
+     * <p>The first Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files that it
+     * reads are copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
      *
-     * @throws JobFileException if the file is wrong, with Nomad's message and the line
+     * @throws JobFileException if the file is wrong, with Nomad's message and the line; or if it reads more than 2000 files or 8 MB
      */
     public JobSpec parse(Cluster cluster) {
         cluster.timeline().keepSecret(secrets());
@@ -261,7 +254,10 @@ public record JobFile(
         String fileName = path.map(file -> String.valueOf(file.getFileName())).orElse("job.nomad");
         try {
             machine.write(machineFiles(folder, fileName));
-            ExecResult result = machine.exec(PARSE_TIMEOUT, List.of("sh", folder + "/run"));
+            List<String> command = List.of("sh", folder + "/run");
+            ExecResult result = path.isPresent() && JobFolder.isReadBy(hcl)
+                    ? new JobFolder(name, path.get(), folder + "/job").run(machine, PARSE_TIMEOUT, command)
+                    : machine.exec(PARSE_TIMEOUT, command);
             if (!result.succeeded()) {
                 throw new JobFileException(errorMessage(fileName, result));
             }
@@ -274,7 +270,6 @@ public record JobFile(
     private List<MachineFile> machineFiles(String folder, String fileName) {
         List<MachineFile> files = new ArrayList<>();
         StringBuilder run = new StringBuilder("cd ").append(folder).append("/job || exit\n");
-        path.ifPresent(file -> files.addAll(filesBeside(file, hcl, folder + "/job/")));
         environment().forEach((variable, value) -> run.append("export " + quoted(variable + "=" + value) + "\n"));
         files.add(new MachineFile(folder + "/job/" + fileName, hcl, 0600));
         run.append("exec nomad job run -output");
@@ -301,7 +296,7 @@ public record JobFile(
                 .matcher(message)
                 .replaceAll(Matcher.quoteReplacement(name + ":"));
         String hint = message.contains("no file exists at")
-                ? "\nA job file can only read text files in its own folder and below."
+                ? "\nA job file can only read files in its own folder and below."
                 : message.contains("Unset variable")
                         ? "\nSet it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME."
                         : "";
@@ -311,58 +306,5 @@ public record JobFile(
     /** Quotes a word for a POSIX shell. */
     static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
-    }
-
-    /**
-     * The text files in the job file's folder and below; none if the job file calls no function that reads files.
-     *
-     * @param folder where to put them on the machine, with a slash at the end
-     * @throws JobFileException if there are more than 2000 files, or 8 MB
-     */
-    static List<MachineFile> filesBeside(Path jobFile, String hcl, String folder) {
-        Path root = jobFile.getParent();
-        if (root == null || !FILE_FUNCTIONS.matcher(hcl).find()) {
-            return List.of();
-        }
-        List<MachineFile> found = new ArrayList<>();
-        try {
-            Files.walkFileTree(root, new SimpleFileVisitor<>() {
-                private long bytes;
-
-                @Override
-                public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-                    boolean hidden = !path.equals(root)
-                            && String.valueOf(path.getFileName()).startsWith(".");
-                    return hidden ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) throws IOException {
-                    if (path.equals(jobFile) || !Files.isRegularFile(path) || !Files.isReadable(path)) {
-                        return FileVisitResult.CONTINUE;
-                    }
-                    bytes += Files.size(path);
-                    if (bytes > MAX_BYTES || found.size() == MAX_FILES) {
-                        throw new JobFileException(jobFile + ": the job file reads files, but its folder has more than "
-                                + MAX_FILES + " files or 8 MB; move it to a folder with only the files that it reads");
-                    }
-                    try {
-                        found.add(new MachineFile(folder + root.relativize(path), Files.readString(path), 0600));
-                    } catch (CharacterCodingException e) {
-                        // A binary file: if the job file reads it, Nomad reports that it does not exist.
-                    }
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path path, IOException e) {
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new JobFileException(
-                    "Cannot read the files in the folder of " + jobFile + ": " + FileErrors.fileAndReason(e), e);
-        }
-        return found;
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.scenarios.assertions.TestingCluster;
-import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,18 +74,6 @@ class JobFileTest {
                     .isInstanceOf(JobFileException.class)
                     .hasMessageStartingWith(broken + ": expected a job in JSON, found a syntax error at line 2");
         }
-    }
-
-    @Test
-    void copiesTextFilesBesideItIfItReadsFiles() throws IOException {
-        Path file = Files.writeString(folder.resolve("web.nomad"), "");
-        Files.writeString(folder.resolve("app.conf"), "level: info");
-        Files.write(folder.resolve("picture"), new byte[] {(byte) 0xff});
-        Files.writeString(Files.createDirectory(folder.resolve(".git")).resolve("config"), "secret");
-
-        assertThat(JobFile.filesBeside(file, "data = file(\"app.conf\")", "/run/x/"))
-                .containsExactly(new MachineFile("/run/x/app.conf", "level: info", 0600));
-        assertThat(JobFile.filesBeside(file, "data = \"\"", "/run/x/")).isEmpty();
     }
 
     @Test
