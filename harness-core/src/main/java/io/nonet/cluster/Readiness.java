@@ -18,6 +18,8 @@ import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ import org.awaitility.core.ConditionTimeoutException;
  *       after its return; if another one fails then, the quorum is lost. Autopilot checks only every 2 s, so this asks the servers that
  *       it found unhealthy again;
  *   <li>a write to Consul's key/value store and a consistent read of it succeed;
- *   <li>every Nomad client is ready, eligible and has all its drivers healthy;
+ *   <li>every Nomad client is ready, eligible and has all its drivers healthy. Its earlier registrations, if any, are down;
  *   <li>Consul's catalog lists every Nomad server and client.
  * </ul>
  */
@@ -332,30 +334,45 @@ public final class Readiness {
                 topology.nomadClients(),
                 client -> cluster.nomad(client).stale().status().leader());
         List<NodeStub> registered = cluster.nomad().nodes().list();
-        List<String> problems = new ArrayList<>();
-        for (NodeSpec client : topology.nomadClients()) {
-            List<NodeStub> found = registered.stream()
-                    .filter(node -> node.name().equals(client.name()))
-                    .toList();
-            if (found.size() != 1) {
-                problems.add(client.name() + ": expected one registration in Nomad, found " + found.size());
-            } else {
-                problems.addAll(nodeProblems(found.get(0)));
-            }
-        }
-        return problems;
+        return topology.nomadClients().stream()
+                .flatMap(client -> registrationProblems(topology, client, registered).stream())
+                .toList();
     }
 
-    private List<String> nodeProblems(NodeStub node) {
+    /** What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal. */
+    static List<String> registrationProblems(Topology topology, NodeSpec client, List<NodeStub> registered) {
+        String onClient = " --name " + topology.name() + " " + client.name();
+        String restart = ". If this lasts, run nonet restart" + onClient + " nomad.";
+        String runNomad = ". Run nonet exec" + onClient + " -- nomad node ";
+        List<NodeStub> own = registered.stream()
+                .filter(node -> node.name().equals(client.name()))
+                .toList();
+        List<NodeStub> live = own.stream().filter(node -> !node.isDown()).toList();
+        if (live.isEmpty()) {
+            return List.of(client.name() + ": expected ready in Nomad, found "
+                    + (own.isEmpty() ? "no registration" : "down") + restart);
+        }
+        if (live.size() > 1) {
+            // Nomad would still place allocations on the old one, where nothing runs them.
+            NodeStub old = Collections.min(live, Comparator.comparingLong(NodeStub::createIndex));
+            return List.of(client.name() + ": expected one registration in Nomad that is not down, found " + live.size()
+                    + ". Wait until the old one has missed its heartbeat, usually within 30 s, or run nonet exec"
+                    + onClient + " -- nomad operator api -X POST /v1/node/" + old.id() + "/purge.");
+        }
+        NodeStub node = live.get(0);
         List<String> problems = new ArrayList<>();
         if (!node.isReady() || !node.isEligible() || node.drain()) {
+            String remedy = node.drain()
+                    ? runNomad + "drain -self -disable."
+                    : node.isEligible() ? restart : runNomad + "eligibility -self -enable.";
             problems.add(node.name() + ": expected ready and eligible, found " + node.status() + " and "
-                    + node.schedulingEligibility() + (node.drain() ? ", draining" : ""));
+                    + node.schedulingEligibility() + (node.drain() ? ", draining" : "") + remedy);
         }
         for (Driver driver : topology.drivers()) {
             if (!node.hasHealthyDriver(driver.label())) {
                 problems.add(node.name() + ": driver " + driver.label() + " is not healthy; Nomad says "
-                        + node.drivers().get(driver.label()));
+                        + node.drivers().get(driver.label()) + ". If this lasts, run nonet heal --name "
+                        + topology.name() + ".");
             }
         }
         return problems;

@@ -6,6 +6,7 @@ import io.nonet.client.AutopilotHealth;
 import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.ServerHealth;
+import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
@@ -32,6 +33,40 @@ class ReadinessTest {
     @BeforeEach
     void launch(@TempDir Path folder) {
         system = new GossipingServers(StandingCluster.of(folder, StandingMachine::new));
+    }
+
+    @Test
+    void oldRegistrationThatIsDownIsNoProblem() {
+        assertThat(registrationProblems(registration("down", "ineligible"), registration("ready", "eligible")))
+                .isEmpty();
+    }
+
+    @Test
+    void problemsOfARegistrationHaveARemedy() {
+        assertThat(registrationProblems()).singleElement().asString().contains("no registration", "nonet restart");
+        assertThat(registrationProblems(registration("down", "eligible")))
+                .singleElement()
+                .asString()
+                .contains("found down", "nonet restart");
+        assertThat(registrationProblems(registration("ready", "ineligible")))
+                .singleElement()
+                .asString()
+                .contains("nomad node eligibility -self -enable");
+        assertThat(registrationProblems(registration("ready", "eligible"), registration("ready", "eligible")))
+                .singleElement()
+                .asString()
+                .contains("found 2", "Wait");
+    }
+
+    /** Leaves out the problems of drivers, which these registrations do not have. */
+    private static List<String> registrationProblems(NodeStub... registered) {
+        return Readiness.registrationProblems(TOPOLOGY, TOPOLOGY.node("nomad-client-0"), List.of(registered)).stream()
+                .filter(problem -> !problem.contains(": driver "))
+                .toList();
+    }
+
+    private static NodeStub registration(String status, String eligibility) {
+        return new NodeStub("id", "nomad-client-0", "dc1", "", "", false, eligibility, status, "", Map.of(), 1, 1);
     }
 
     @Test

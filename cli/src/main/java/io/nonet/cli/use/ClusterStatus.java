@@ -190,10 +190,7 @@ public record ClusterStatus(
         try {
             system.members(server).forEach(member -> states.put(member.name(), HumanText.word(member.status())));
             if (system.agent() == Agent.NOMAD) {
-                // A client that has lost its data registers again with the same name. The later record counts.
-                cluster.nomad(server).stale().nodes().list().stream()
-                        .sorted(Comparator.comparingLong(NodeStub::createIndex))
-                        .forEach(node -> states.put(node.name(), word(node)));
+                cluster.nomad(server).stale().nodes().current().forEach(node -> states.put(node.name(), word(node)));
             }
         } catch (ClientException | MachineException e) {
             // What was read before the error is valid. If that is nothing, the next server is asked.

@@ -33,6 +33,10 @@ public record NodeStub(
         return status.equals("ready");
     }
 
+    public boolean isDown() {
+        return status.equals("down");
+    }
+
     public boolean isEligible() {
         return schedulingEligibility.equals("eligible");
     }

@@ -3,11 +3,17 @@ package io.nonet.client.nomad;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** Nomad's client nodes. Ids are full UUIDs. */
 public final class Nodes {
+    private static final BinaryOperator<NodeStub> CURRENT = BinaryOperator.maxBy(
+            Comparator.comparing((NodeStub node) -> !node.isDown()).thenComparingLong(NodeStub::createIndex));
 
     private final HttpApi api;
 
@@ -18,6 +24,23 @@ public final class Nodes {
     /** All nodes, including those that are down. */
     public List<NodeStub> list() {
         return api.get("/v1/nodes").send().listOf(NodeStub.class);
+    }
+
+    /**
+     * The current registration of each client, sorted by name: the latest one that is not down, or else the latest one.
+     *
+     * <p>A client that has lost its data registers again, with the same name and another id. {@link #list} has both registrations until
+     * Nomad collects the old one.
+     */
+    public List<NodeStub> current() {
+        Map<String, NodeStub> byName = new TreeMap<>();
+        list().forEach(node -> byName.merge(node.name(), node, CURRENT));
+        return List.copyOf(byName.values());
+    }
+
+    /** The {@linkplain #current() current} registration of the client with this name; empty if it has none. */
+    public Optional<NodeStub> current(String name) {
+        return list().stream().filter(node -> node.name().equals(name)).reduce(CURRENT);
     }
 
     public Optional<Node> read(String id) {

@@ -36,6 +36,21 @@ class NodesAndAgentTest {
     }
 
     @Test
+    void currentRegistrationIsTheLatestThatIsNotDown() {
+        String nodes = """
+                [{"ID":"a-old","Name":"a","Status":"ready","CreateIndex":1},
+                 {"ID":"a-new","Name":"a","Status":"initializing","CreateIndex":2},
+                 {"ID":"b-new","Name":"b","Status":"down","CreateIndex":4},
+                 {"ID":"b-restored","Name":"b","Status":"ready","CreateIndex":3},
+                 {"ID":"c-new","Name":"c","Status":"down","CreateIndex":6},
+                 {"ID":"c-old","Name":"c","Status":"down","CreateIndex":5}]""";
+        AGENT.answers(nodes).answers(nodes).answers(nodes);
+        assertThat(nomad.nodes().current()).extracting(NodeStub::id).containsExactly("a-new", "b-restored", "c-new");
+        assertThat(nomad.nodes().current("a").map(NodeStub::id)).contains("a-new");
+        assertThat(nomad.nodes().current("d")).isEmpty();
+    }
+
+    @Test
     void readsANodeThatMayBeAbsent() {
         AGENT.answers("""
                         {"ID":"ff38","HTTPAddr":"10.83.7.17:4646","SchedulingEligibility":"ineligible",

@@ -183,7 +183,7 @@ public record PreemptionScenario(Cluster cluster, Story story) implements Cluste
 
     private Map<String, Long> memory() {
         Nodes nodes = cluster.nomad().nodes();
-        return nodes.list().stream().collect(toMap(NodeStub::name, node -> nodes.read(node.id())
+        return nodes.current().stream().collect(toMap(NodeStub::name, node -> nodes.read(node.id())
                 .orElseThrow()
                 .memoryForTasks()));
     }

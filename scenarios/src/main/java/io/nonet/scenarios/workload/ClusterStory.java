@@ -114,12 +114,9 @@ public interface ClusterStory {
         return cluster().topology().nomadClients();
     }
 
-    /** A client as Nomad's servers know it. */
+    /** A client's current registration with Nomad's servers. */
     default NodeStub registered(NodeSpec client) {
-        return cluster().nomad().nodes().list().stream()
-                .filter(node -> node.name().equals(client.name()))
-                .findFirst()
-                .orElseThrow();
+        return cluster().nomad().nodes().current(client.name()).orElseThrow();
     }
 
     default List<NodeSpec> without(NodeSpec node, List<NodeSpec> nodes) {

@@ -166,8 +166,8 @@ public record JobNeeds(
     }
 
     private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {
-        return cluster.nomad().nodes().list().stream()
-                .filter(node -> node.name().equals(client.name()) && node.isReady())
+        return cluster.nomad().nodes().current(client.name()).stream()
+                .filter(NodeStub::isReady)
                 .filter(node ->
                         cluster.topology().drivers().stream().map(Driver::label).allMatch(node::hasHealthyDriver))
                 .map(NodeStub::id)
