@@ -18,10 +18,13 @@ import io.nonet.client.nomad.VariableStub;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
+import io.nonet.observe.Verdict;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resets a cluster to its state after the launch:
@@ -38,7 +42,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * <ul>
  *   <li>all services of each node are running;
  *   <li>Nomad has no jobs, allocations, deployments or variables in any namespace, and only the default namespace; its clients are
- *       eligible, and its scheduler has the default settings;
+ *       eligible and have one registration each, and its scheduler has the default settings;
  *   <li>Consul has no keys, sessions, nodes, services or checks except those of the cluster itself;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
  * </ul>
@@ -49,6 +53,8 @@ import org.awaitility.core.ConditionTimeoutException;
 final class ClusterReset {
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
+    /** The time that the readiness check gets even if the limit is used up. */
+    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(50);
     /** A reset that takes longer logs what it is waiting for. */
@@ -72,25 +78,27 @@ final class ClusterReset {
     /**
      * Resets the cluster. Returns at once if nothing was left behind, else as soon as all tasks have ended.
      *
-     * @throws StateNotRestoredException if this fails; the cluster must not be used any more
-     * @throws io.nonet.cluster.MachineException if a machine is down
+     * @throws StateNotRestoredException if this fails, also because a machine is down; the cluster must not be used any more
      */
     void run() {
-        Parallel.forEach(cluster.topology().nodes(), this::startServices);
         try {
+            Parallel.forEach(cluster.topology().nodes(), this::startServices);
             Awaitility.await("clean state of cluster " + cluster.name())
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL)
                     .atMost(LIMIT)
                     .until(this::removeLeftovers);
-            cluster.readiness().recover(LIMIT.minus(cluster.timeline().since(start)));
+            Duration left = LIMIT.minus(cluster.timeline().since(start));
+            cluster.readiness().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
+            // The readiness check itself writes a key.
+            cluster.consul().kv().deleteRecursively("");
         } catch (ConditionTimeoutException e) {
             throw notInTime(leftovers);
         } catch (NotReadyException e) {
             throw notInTime(e.problems());
+        } catch (MachineException | ClientException e) {
+            throw new StateNotRestoredException(cluster.name(), "could not be restored: " + e.getMessage(), e);
         }
-        // The readiness check itself writes a key.
-        cluster.consul().kv().deleteRecursively("");
         cluster.timeline()
                 .record(new Observation.Phase(
                         "cluster reset", cluster.timeline().since(start)));
@@ -159,8 +167,14 @@ final class ClusterReset {
         jobs.forEach(job -> found.add("Nomad's job " + job.id() + ", " + job.status()));
         Parallel.forEach(
                 PARALLEL, jobs, job -> nomad.inNamespace(job.namespace()).jobs().remove(job.id()));
-        for (NodeStub node : nomad.nodes().list()) {
-            if (node.drain()) {
+        List<NodeStub> registrations = nomad.nodes().list();
+        List<NodeStub> current = nomad.nodes().current();
+        for (NodeStub node : registrations) {
+            if (current.stream().noneMatch(other -> other.id().equals(node.id()))) {
+                // Until it misses its heartbeat, Nomad places allocations on it that never start.
+                found.add("Nomad's old registration of " + node.name() + ", " + node.status());
+                nomad.nodes().purge(node.id());
+            } else if (node.drain()) {
                 nomad.nodes().stopDrain(node.id(), true);
             } else if (!node.isEligible()) {
                 nomad.nodes().setEligible(node.id(), true);
@@ -267,12 +281,25 @@ final class ClusterReset {
                 "could not be restored within " + LIMIT.toSeconds() + " s:\n  - " + String.join("\n  - ", problems));
     }
 
-    /** The cluster could not be reset. The message says why. */
-    static final class StateNotRestoredException extends RuntimeException {
+    /** The cluster could not be reset, which says nothing about the test. The message says why, and what to do. */
+    static final class StateNotRestoredException extends RuntimeException implements Judged {
         private static final long serialVersionUID = 1L;
 
         StateNotRestoredException(String cluster, String problem) {
-            super("The state of cluster " + cluster + " " + problem);
+            this(cluster, problem, null);
+        }
+
+        StateNotRestoredException(String cluster, String problem, @Nullable Throwable cause) {
+            super(
+                    "The state of cluster " + cluster + " " + problem
+                            + "\n  What to do: If you launched the cluster yourself, run nonet heal --name " + cluster
+                            + ", or replace it with nonet down and nonet up. Then try again.",
+                    cause);
+        }
+
+        @Override
+        public Verdict verdict() {
+            return Verdict.INCONCLUSIVE;
         }
     }
 }

@@ -175,6 +175,24 @@ class CleanSlateIT {
                 .hasValueSatisfying(error -> assertThat(error).contains("replaced", "did not close: f1")));
     }
 
+    @Test
+    @Order(7)
+    void leavesAClientThatHasLostItsData(Cluster cluster, NomadClient nomad) {
+        sharedName = cluster.name();
+        Machine client = cluster.machine("nomad-client-1");
+        client.services().killAndKeepDown(Service.NOMAD);
+        client.run(Duration.ofSeconds(10), "cannot remove the data", List.of("rm", "-rf", "/var/lib/nomad/client"));
+        client.services().revive(List.of(Service.NOMAD));
+        await().until(() -> nomad.nodes().list().size() == 3);
+    }
+
+    @Test
+    @Order(8)
+    void findsOneRegistrationOfEachClient(Cluster cluster, NomadClient nomad) {
+        assertThat(cluster.name()).isEqualTo(sharedName);
+        assertThat(nomad.nodes().list()).hasSize(2).allMatch(NodeStub::isReady);
+    }
+
     private static ConditionFactory await() {
         return Awaitility.await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(30));
     }
