@@ -21,6 +21,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.ServiceControl;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * The status of a cluster, of which machines may be off or gone.
@@ -99,12 +101,20 @@ public record ClusterStatus(
             hasCertificate = false;
             problems.add(String.valueOf(e.getMessage()));
         }
-        if (problems.isEmpty()) {
+        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
+        // If an agent is silent, the readiness check only finds that not all agents name a leader, which reads as if
+        // there were none.
+        if (problems.isEmpty() && nodes.stream().noneMatch(ClusterStatus::hasSilentAgent)) {
             problems.addAll(cluster.readiness().problems());
         }
-        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
         if (problems.isEmpty()) {
             problems.addAll(problems(nodes));
+        }
+        if (found.complete() && !up.isEmpty()) {
+            for (AgentSystem system : cluster.systems()) {
+                lostQuorum(name, system.agent(), nodes, server -> runs(cluster, system, server))
+                        .ifPresent(problems::add);
+            }
         }
         if (!problems.isEmpty() && hasCertificate) {
             int faults = Chaos.on(cluster).active().size();
@@ -114,6 +124,48 @@ public record ClusterStatus(
         }
         return new ClusterStatus(
                 cluster.topology(), problems, nodes, found.lease().map(Lease::expires));
+    }
+
+    private static boolean hasSilentAgent(NodeStatus node) {
+        return isSilent(node.consul()) || isSilent(node.nomad());
+    }
+
+    private static boolean isSilent(Optional<AgentStatus> agent) {
+        return agent.filter(found -> found.status().equals(SILENT)).isPresent();
+    }
+
+    /**
+     * Says that too few servers of Consul or Nomad are up to elect a leader, and what to do; empty if enough are.
+     *
+     * @param runs whether a server that does not answer runs nevertheless: it may be cut off from this host only
+     */
+    static Optional<String> lostQuorum(String name, Agent agent, List<NodeStatus> nodes, Predicate<NodeSpec> runs) {
+        List<NodeStatus> servers = nodes.stream()
+                .filter(node -> node.spec().role() == agent.servers())
+                .toList();
+        List<String> off = servers.stream()
+                .filter(node -> !node.up()
+                        || (isSilent(agent == Agent.CONSUL ? node.consul() : node.nomad()) && !runs.test(node.spec())))
+                .map(node -> node.spec().name())
+                .toList();
+        int up = servers.size() - off.size();
+        int needed = servers.size() / 2 + 1;
+        if (servers.isEmpty() || up >= needed) {
+            return Optional.empty();
+        }
+        return Optional.of(agent.title() + " has no leader and no quorum: " + up + " of "
+                + HumanText.count(servers.size(), "server") + (up == 1 ? " is" : " are") + " up, and it needs " + needed
+                + ". Bring back " + String.join(", ", off) + " with ./nonet heal" + nameOption(name) + ".");
+    }
+
+    /** Whether the agent on a node has a process that is not frozen. */
+    private static boolean runs(Cluster cluster, AgentSystem system, NodeSpec node) {
+        try {
+            ServiceControl services = cluster.machine(node).services();
+            return services.isRunning(system.service()) && !services.isPaused(system.service());
+        } catch (MachineException e) {
+            return false;
+        }
     }
 
     /** The status of a cluster that has just become ready, so all its machines are up. */

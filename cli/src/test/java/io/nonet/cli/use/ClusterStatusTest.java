@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.cli.use.ClusterStatus.AgentStatus;
 import io.nonet.cli.use.ClusterStatus.NodeStatus;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.net.URI;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,11 +57,53 @@ class ClusterStatusTest {
                         + "\"nomad\":null}");
     }
 
+    @Test
+    void twoOfThreeServersOffHaveNoQuorum() {
+        assertThat(ClusterStatus.lostQuorum(
+                        "x", Agent.CONSUL, servers(Agent.CONSUL, "alive", "off", "off"), any -> true))
+                .contains("Consul has no leader and no quorum: 1 of 3 servers is up, and it needs 2."
+                        + " Bring back s1, s2 with ./nonet heal --name x.");
+        assertThat(ClusterStatus.lostQuorum(
+                        "x", Agent.NOMAD, servers(Agent.NOMAD, "no answer", "off", "alive"), any -> false))
+                .contains("Nomad has no leader and no quorum: 1 of 3 servers is up, and it needs 2."
+                        + " Bring back s0, s1 with ./nonet heal --name x.");
+    }
+
+    @Test
+    void oneOfThreeServersOffLeavesAQuorum() {
+        assertThat(ClusterStatus.lostQuorum(
+                        "x", Agent.CONSUL, servers(Agent.CONSUL, "alive", "alive", "off"), any -> false))
+                .isEmpty();
+    }
+
+    @Test
+    void serversThatAreCutOffFromTheHostStillCount() {
+        List<NodeStatus> servers = servers(Agent.CONSUL, "alive", "no answer", "no answer");
+
+        assertThat(ClusterStatus.lostQuorum("x", Agent.CONSUL, servers, any -> true))
+                .isEmpty();
+    }
+
+    /** Servers whose agents have these statuses; {@code off} is a machine that is down. */
+    private static List<NodeStatus> servers(Agent agent, String... statuses) {
+        List<NodeStatus> servers = new ArrayList<>();
+        for (String status : statuses) {
+            Optional<AgentStatus> own = Optional.of(agent(1000, false, status)).filter(any -> !status.equals("off"));
+            servers.add(new NodeStatus(
+                    new NodeSpec("s" + servers.size(), agent.servers()),
+                    "-",
+                    own.isPresent(),
+                    own.filter(any -> agent == Agent.CONSUL),
+                    own.filter(any -> agent == Agent.NOMAD)));
+        }
+        return servers;
+    }
+
     private static ClusterStatus status(List<String> problems) {
         return new ClusterStatus(
                 Topology.builder()
                         .name("x")
-                        .version(io.nonet.topology.Agent.NOMAD, "nomad-client-0=1.5.6")
+                        .version(Agent.NOMAD, "nomad-client-0=1.5.6")
                         .build(),
                 problems,
                 List.of(
