@@ -26,7 +26,8 @@ import org.awaitility.core.ConditionTimeoutException;
  * story.check("the other two elect a new one", () -> assertThat(cluster.leaders().consulOfMost()).isNotEqualTo(old));
  * }</pre>
  *
- * <p>Write each description as a sentence, so that the report reads as what was done and what was proved. Thread-safe.
+ * <p>Write each description as a sentence, so that the report reads as what was done and what was proved. A step or a check may
+ * also have an id, such as {@code stop-leader}, by which {@code nonet report compare} finds it again after it was reworded. Thread-safe.
  */
 public final class Story {
     /** Awaitility's message for a time-out: what was awaited, for how long, and in some cases the last value or failed assertion. */
@@ -66,26 +67,72 @@ public final class Story {
         return "timed out after " + timeout.group(2) + " waiting for " + timeout.group(1) + last;
     }
 
-    /** Runs a step and returns its result. An exception marks the step as failed and is thrown on. */
+    /**
+     * Runs a step and returns its result. An exception marks the step as failed and is thrown on. The step is recorded as a wait if its
+     * description begins with the word {@code wait}.
+     */
     public <T> T step(String description, Supplier<T> action) {
-        timeline.record(Step.started(description));
-        long start = timeline.nanos();
-        try {
-            T result = action.get();
-            timeline.record(Step.finished(description, timeline.since(start)));
-            return result;
-        } catch (RuntimeException | Error e) {
-            timeline.record(Step.failed(description, timeline.since(start), reason(e)));
-            throw e;
-        }
+        return run(Step.started(description), action);
     }
 
     /** Runs a step. An exception marks the step as failed and is thrown on. */
     public void step(String description, Runnable action) {
-        step(description, () -> {
+        step(description, withResult(action));
+    }
+
+    /** Runs a step that has an id, and returns its result. */
+    public <T> T step(String id, String description, Supplier<T> action) {
+        return run(Step.started(description).withId(id), action);
+    }
+
+    /** Runs a step that has an id. */
+    public void step(String id, String description, Runnable action) {
+        step(id, description, withResult(action));
+    }
+
+    /**
+     * Runs a step that only waits, and returns its result. An exception marks the step as failed and is thrown on.
+     *
+     * @param limit how long it may take; only recorded
+     * @param wait does the waiting, and gives up at the limit
+     */
+    public <T> T await(String description, Duration limit, Supplier<T> wait) {
+        return run(Step.waiting(description, limit), wait);
+    }
+
+    /** Runs a step that only waits; see {@link #await(String, Duration, Supplier)}. */
+    public void await(String description, Duration limit, Runnable wait) {
+        await(description, limit, withResult(wait));
+    }
+
+    /** Runs a wait that has an id, and returns its result. */
+    public <T> T await(String id, String description, Duration limit, Supplier<T> wait) {
+        return run(Step.waiting(description, limit).withId(id), wait);
+    }
+
+    /** Runs a wait that has an id. */
+    public void await(String id, String description, Duration limit, Runnable wait) {
+        await(id, description, limit, withResult(wait));
+    }
+
+    private <T> T run(Step started, Supplier<T> action) {
+        timeline.record(started);
+        long start = timeline.nanos();
+        try {
+            T result = action.get();
+            timeline.record(started.finishedAfter(timeline.since(start)));
+            return result;
+        } catch (RuntimeException | Error e) {
+            timeline.record(started.failedAfter(timeline.since(start), reason(e)));
+            throw e;
+        }
+    }
+
+    private static Supplier<Boolean> withResult(Runnable action) {
+        return () -> {
             action.run();
             return Boolean.TRUE;
-        });
+        };
     }
 
     /**

@@ -118,42 +118,104 @@ public sealed interface Observation {
      *
      * @param duration from start to end; empty for {@link StepStage#STARTED}
      * @param error why it failed; empty unless {@link StepStage#FAILED}
+     * @param kind empty in runs of earlier releases
+     * @param id names the step across runs, even if its description is reworded; empty if it has none
+     * @param limit how long a wait may take; empty if that is not known
      */
     @JsonTypeName("step")
     record Step(
             String description,
             StepStage stage,
             @JsonProperty("durationNanos") Optional<Duration> duration,
-            Optional<String> error)
+            Optional<String> error,
+            Optional<StepKind> kind,
+            Optional<String> id,
+            @JsonProperty("limitNanos") Optional<Duration> limit)
             implements Observation {
         public Step {
             requireNonNull(description, "description");
             requireNonNull(stage, "stage");
             requireNonNull(duration, "duration");
             requireNonNull(error, "error");
+            requireNonNull(kind, "kind");
+            requireNonNull(id, "id");
+            requireNonNull(limit, "limit");
         }
 
+        public Step(String description, StepStage stage, Optional<Duration> duration, Optional<String> error) {
+            this(description, stage, duration, error, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        /** The start of a step. It is a wait if its description begins with the word {@code wait}, else an action. */
         public static Step started(String description) {
-            return new Step(description, StepStage.STARTED, Optional.empty(), Optional.empty());
+            return started(
+                    description, description.startsWith("wait ") ? StepKind.WAIT : StepKind.ACTION, Optional.empty());
         }
 
+        /** The start of a wait that may take as long as {@code limit}. */
+        public static Step waiting(String description, Duration limit) {
+            return started(description, StepKind.WAIT, Optional.of(limit));
+        }
+
+        private static Step started(String description, StepKind kind, Optional<Duration> limit) {
+            return new Step(
+                    description,
+                    StepStage.STARTED,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(kind),
+                    Optional.empty(),
+                    limit);
+        }
+
+        /** The end of a step that began with {@link #started}; a {@link #warning} if the duration is zero. */
         public static Step finished(String description, Duration duration) {
-            return new Step(description, StepStage.FINISHED, Optional.of(duration), Optional.empty());
+            return duration.isZero()
+                    ? warning(description)
+                    : started(description).finishedAfter(duration);
         }
 
-        /** A warning. The run file has no type for it: it is a step that took no time. */
+        /** A warning: a finished step that took no time. */
         public static Step warning(String text) {
-            return finished(text, Duration.ZERO);
-        }
-
-        @JsonIgnore
-        public boolean isWarning() {
-            return equals(warning(description));
+            return started(text, StepKind.WARNING, Optional.empty()).finishedAfter(Duration.ZERO);
         }
 
         public static Step failed(String description, Duration duration, String error) {
-            return new Step(description, StepStage.FAILED, Optional.of(duration), Optional.of(error));
+            return started(description).failedAfter(duration, error);
         }
+
+        /** The same step with this id. */
+        public Step withId(String stableId) {
+            return new Step(description, stage, duration, error, kind, Optional.of(stableId), limit);
+        }
+
+        /** The end of this step, with its kind, id and limit. */
+        public Step finishedAfter(Duration took) {
+            return new Step(description, StepStage.FINISHED, Optional.of(took), Optional.empty(), kind, id, limit);
+        }
+
+        /** The failure of this step, with its kind, id and limit. */
+        public Step failedAfter(Duration took, String why) {
+            return new Step(description, StepStage.FAILED, Optional.of(took), Optional.of(why), kind, id, limit);
+        }
+
+        /** Whether it is a warning. A step without a kind is one if it finished in no time. */
+        @JsonIgnore
+        public boolean isWarning() {
+            return kind.map(StepKind.WARNING::equals)
+                    .orElseGet(() -> stage == StepStage.FINISHED
+                            && error.isEmpty()
+                            && duration.equals(Optional.of(Duration.ZERO)));
+        }
+    }
+
+    enum StepKind {
+        /** Does something. */
+        ACTION,
+        /** Only waits for something. */
+        WAIT,
+        /** Tells the reader something, and takes no time. */
+        WARNING
     }
 
     enum StepStage {
@@ -561,7 +623,10 @@ public sealed interface Observation {
          * @param duration how long it lasted, where that is known
          */
         public record Finding(
-                String id, String kind, String text, @JsonProperty("durationNanos") Optional<Duration> duration) {
+                String id,
+                String kind,
+                String text,
+                @JsonProperty("durationNanos") Optional<Duration> duration) {
             /** The kind of a reason why the job did not survive. */
             public static final String FAILURE = "failure";
             /** The kind of what Nomad or the job did that led to a failure. */

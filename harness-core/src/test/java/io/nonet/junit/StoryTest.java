@@ -9,6 +9,7 @@ import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.Timeline;
 import java.time.Clock;
@@ -57,6 +58,30 @@ class StoryTest {
             assertThat(step.error())
                     .hasValueSatisfying(error -> assertThat(error).contains("no cloud"));
         });
+    }
+
+    @Test
+    void aWaitHasItsKindIdAndLimitFromStartToEnd() {
+        String result = story.await("rain", "the rain begins", Duration.ofSeconds(3), () -> "wet");
+
+        assertThat(result).isEqualTo("wet");
+        assertThat(timeline.snapshot().values(Step.class)).hasSize(2).allSatisfy(step -> {
+            assertThat(step.kind()).contains(StepKind.WAIT);
+            assertThat(step.id()).contains("rain");
+            assertThat(step.limit()).contains(Duration.ofSeconds(3));
+        });
+    }
+
+    @Test
+    void onlyAWarningIsAWarningEvenIfNoStepTakesTime() {
+        story.step("it rains", () -> {});
+        story.step("wait for the sun", () -> {});
+        story.warn("wait for a newer release");
+
+        assertThat(timeline.snapshot().values(Step.class))
+                .filteredOn(step -> step.stage() == StepStage.FINISHED)
+                .extracting(step -> step.kind().orElseThrow() + " " + step.isWarning())
+                .containsExactly("ACTION false", "WAIT false", "WARNING true");
     }
 
     @Test
