@@ -155,7 +155,9 @@ final class ReportBench {
                         "pause",
                         List.of(node(at / KINDS) + "/consul"),
                         STAGES.get(at % KINDS - 2),
-                        Optional.of("state T of its processes"));
+                        Optional.of("state T of its processes"),
+                        Optional.of(Fault.Affected.ofNode(node(at / KINDS), Optional.of("consul"))),
+                        Optional.empty());
             case 6, 7, 8, 9 ->
                 new NodeState(node, Optional.of("consul"), at % 2 == 0 ? NodeState.State.DOWN : NodeState.State.UP);
             case 10, 11, 12 ->

@@ -9,13 +9,8 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -30,13 +25,6 @@ import org.awaitility.core.ConditionTimeoutException;
  * also have an id, such as {@code stop-leader}, by which {@code nonet report compare} finds it again after it was reworded. Thread-safe.
  */
 public final class Story {
-    /** Awaitility's message for a time-out: what was awaited, for how long, and in some cases the last value or failed assertion. */
-    private static final Pattern TIMED_OUT = Pattern.compile(
-            "Condition with alias '(.+?)' didn't complete within (.+?) because "
-                    + "(?:assertion condition defined as a \\w+ expression in \\S+ (?:that uses (?:\\S+, )*\\S+ )?(?!null\\.$)(.+)\\."
-                    + "|.*?(?:for input of <(.*)>\\.)?)",
-            Pattern.DOTALL);
-
     private final Timeline timeline;
 
     /** A story that records on this timeline. */
@@ -50,21 +38,9 @@ public final class Story {
         if (message == null || message.isBlank()) {
             return failure.getClass().getName();
         }
-        Matcher timeout = TIMED_OUT.matcher(message);
-        if (!(failure instanceof ConditionTimeoutException) || !timeout.matches()) {
-            return message.strip();
-        }
-        String last = Stream.of(timeout.group(3), timeout.group(4))
-                .filter(Objects::nonNull)
-                .map(seen -> ": " + seen.strip())
-                .findFirst()
-                .orElse("");
-        if (failure.getCause() instanceof TimeoutException) {
-            last += "; the time ran out during a check";
-        } else if (failure.getCause() != null) {
-            last = ": " + reason(failure.getCause());
-        }
-        return "timed out after " + timeout.group(2) + " waiting for " + timeout.group(1) + last;
+        return failure instanceof ConditionTimeoutException timeout
+                ? AwaitilityMessage.reworded(timeout).orElseGet(message::strip)
+                : message.strip();
     }
 
     /**
@@ -142,13 +118,27 @@ public final class Story {
      * @param expectation throws an {@link AssertionError} or another exception if it does not hold, which is recorded and thrown on
      */
     public void check(String name, Runnable expectation) {
+        runCheck(Optional.empty(), name, expectation);
+    }
+
+    /** Runs a check that has an id. */
+    public void check(String id, String name, Runnable expectation) {
+        runCheck(Optional.of(id), name, expectation);
+    }
+
+    private void runCheck(Optional<String> id, String name, Runnable expectation) {
         try {
             expectation.run();
         } catch (RuntimeException | AssertionError e) {
-            timeline.record(new Check(name, false, Optional.empty(), Optional.of(reason(e)), Optional.empty()));
+            recordCheck(id, name, Optional.of(reason(e)));
             throw e;
         }
-        timeline.record(new Check(name, true, Optional.empty(), Optional.empty(), Optional.empty()));
+        recordCheck(id, name, Optional.empty());
+    }
+
+    private void recordCheck(Optional<String> id, String name, Optional<String> failure) {
+        timeline.record(
+                new Check(name, failure.isEmpty(), Optional.empty(), failure, Optional.empty(), id, Optional.empty()));
     }
 
     /**
@@ -201,7 +191,12 @@ public final class Story {
         String expected = String.format(Locale.ROOT, "at most %.3f s", bound.limit());
         String actual = String.format(Locale.ROOT, "%.3f s", seconds);
         timeline.record(new Check(
-                name + " is within its bound", within, Optional.of(expected), Optional.of(actual), Optional.of(bound)));
+                        name + " is within its bound",
+                        within,
+                        Optional.of(expected),
+                        Optional.of(actual),
+                        Optional.of(bound))
+                .withMeasurement(name));
         if (!within) {
             throw new AssertionError(name + ": expected " + expected + " (" + bound.formula() + "), but was " + actual);
         }

@@ -147,7 +147,7 @@ final class TestRun implements LaunchFailure {
     /** The verdict for a test that ended with this exception; null if it passed. */
     static RunFinished result(@Nullable Throwable failure) {
         if (failure == null) {
-            return new RunFinished(Verdict.PASSED, "every check held");
+            return new RunFinished(Verdict.PASSED, RunFinished.EVERY_CHECK_HELD);
         }
         Verdict verdict = failure instanceof TestAbortedException
                 ? Verdict.INCONCLUSIVE

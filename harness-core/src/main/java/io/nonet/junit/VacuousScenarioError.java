@@ -1,6 +1,7 @@
 package io.nonet.junit;
 
 import io.nonet.observe.Judged;
+import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 
 /**
@@ -13,7 +14,7 @@ public final class VacuousScenarioError extends AssertionError implements Judged
 
     VacuousScenarioError(String premise, Throwable cause) {
         super(
-                "This run proves nothing, because its precondition '" + premise + "' did not hold: "
+                "This run " + RunFinished.PROVES_NOTHING + ", because its precondition '" + premise + "' did not hold: "
                         + Story.reason(cause),
                 cause);
     }

@@ -104,12 +104,34 @@ public sealed interface Observation {
         }
     }
 
-    /** {@code run-finished}: the verdict, with its reason in one sentence; missing if the harness was killed. */
+    /**
+     * {@code run-finished}: the verdict, with its reason in one sentence; missing if the harness was killed.
+     *
+     * @param statesVerdict whether the reason says what the verdict means, so that a report need not say both; empty in runs of earlier
+     *     releases
+     */
     @JsonTypeName("run-finished")
-    record RunFinished(Verdict verdict, String reason) implements Observation {
+    record RunFinished(Verdict verdict, String reason, Optional<Boolean> statesVerdict) implements Observation {
+        /** The reason of a run that passed, if there is no more to say. */
+        public static final String EVERY_CHECK_HELD = "every check held";
+        /** The words with which a reason states {@link Verdict#VACUOUS}. */
+        public static final String PROVES_NOTHING = "proves nothing";
+
         public RunFinished {
             requireNonNull(verdict, "verdict");
             requireNonNull(reason, "reason");
+            requireNonNull(statesVerdict, "statesVerdict");
+        }
+
+        /** The reason states the verdict if it is {@link #EVERY_CHECK_HELD}, or contains {@link #PROVES_NOTHING}. */
+        public RunFinished(Verdict verdict, String reason) {
+            this(
+                    verdict,
+                    reason,
+                    Optional.of(
+                            verdict == Verdict.PASSED
+                                    ? EVERY_CHECK_HELD.equals(reason)
+                                    : verdict == Verdict.VACUOUS && reason.contains(PROVES_NOTHING)));
         }
     }
 
@@ -459,15 +481,52 @@ public sealed interface Observation {
      *
      * @param name what must hold, as a sentence
      * @param bound the limit behind the expected value, if there is one
+     * @param id names the check across runs, even if its name is reworded; empty if it has none
+     * @param measurement the name of the {@link Measurement} that it compares with its bound; empty for other checks
      */
     @JsonTypeName("check")
-    record Check(String name, boolean passed, Optional<String> expected, Optional<String> actual, Optional<Bound> bound)
+    record Check(
+            String name,
+            boolean passed,
+            Optional<String> expected,
+            Optional<String> actual,
+            Optional<Bound> bound,
+            Optional<String> id,
+            Optional<String> measurement)
             implements Observation {
         public Check {
             requireNonNull(name, "name");
             requireNonNull(expected, "expected");
             requireNonNull(actual, "actual");
             requireNonNull(bound, "bound");
+            requireNonNull(id, "id");
+            requireNonNull(measurement, "measurement");
+        }
+
+        public Check(
+                String name,
+                boolean passed,
+                Optional<String> expected,
+                Optional<String> actual,
+                Optional<Bound> bound) {
+            this(name, passed, expected, actual, bound, Optional.empty(), Optional.empty());
+        }
+
+        /** The same check with this id. */
+        public Check withId(String stableId) {
+            return new Check(name, passed, expected, actual, bound, Optional.of(stableId), measurement);
+        }
+
+        /** The same check as that of a measurement's bound. Its id is then such as {@code election-time-within-bound}. */
+        public Check withMeasurement(String measured) {
+            return new Check(
+                    name,
+                    passed,
+                    expected,
+                    actual,
+                    bound,
+                    Optional.of(measured + "-within-bound"),
+                    Optional.of(measured));
         }
 
         /** A check with an expected and an actual value, but no bound. */
@@ -677,11 +736,21 @@ public sealed interface Observation {
      *
      * @param id the same at all stages of one fault, unique in the run
      * @param kind such as {@code kill}, {@code freeze}, {@code partition}
-     * @param targets the affected nodes, services or links
+     * @param targets the affected nodes, services or links, as text
      * @param detail what exactly was done, or how its effect was verified
+     * @param affected the targets as data; empty in runs of earlier releases
+     * @param endedEarly whether it was no longer in place when it was healed; empty unless {@link FaultStage#HEALED}, and in runs of
+     *     earlier releases
      */
     @JsonTypeName("fault")
-    record Fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail)
+    record Fault(
+            String id,
+            String kind,
+            List<String> targets,
+            FaultStage stage,
+            Optional<String> detail,
+            Optional<Affected> affected,
+            Optional<Boolean> endedEarly)
             implements Observation {
         /** The detail of the stage {@link FaultStage#HEALED} if the fault was no longer in place by then. */
         public static final String ENDED_EARLY = "it had ended earlier, at an unknown time";
@@ -692,6 +761,59 @@ public sealed interface Observation {
             targets = List.copyOf(targets);
             requireNonNull(stage, "stage");
             requireNonNull(detail, "detail");
+            requireNonNull(affected, "affected");
+            requireNonNull(endedEarly, "endedEarly");
+        }
+
+        public Fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail) {
+            this(id, kind, targets, stage, detail, Optional.empty(), Optional.empty());
+        }
+
+        /**
+         * What a fault affects: a node, or traffic between nodes.
+         *
+         * @param node empty for a fault of the network
+         * @param service of that node, such as {@code consul}; empty for the machine itself
+         * @param sides of a fault of the network; empty if it has another shape, such as a ring
+         * @param protocol {@code tcp} or {@code udp} if only that traffic is affected
+         * @param system present if only the traffic of its agents is affected
+         */
+        public record Affected(
+                Optional<String> node,
+                Optional<String> service,
+                Optional<Sides> sides,
+                Optional<String> protocol,
+                Optional<ClusterSystem> system) {
+            public Affected {
+                requireNonNull(node, "node");
+                requireNonNull(service, "service");
+                requireNonNull(sides, "sides");
+                requireNonNull(protocol, "protocol");
+                requireNonNull(system, "system");
+            }
+
+            /** A node's machine, or one of its services. */
+            public static Affected ofNode(String node, Optional<String> service) {
+                return new Affected(Optional.of(node), service, Optional.empty(), Optional.empty(), Optional.empty());
+            }
+
+            /** Traffic between nodes. */
+            public static Affected ofTraffic(
+                    Optional<Sides> sides, Optional<String> protocol, Optional<ClusterSystem> system) {
+                return new Affected(Optional.empty(), Optional.empty(), sides, protocol, system);
+            }
+        }
+
+        /**
+         * Two groups of nodes. The fault affects what each node of {@code from} sends to each node of {@code to}.
+         *
+         * @param bothWays whether it also affects the opposite direction
+         */
+        public record Sides(List<String> from, List<String> to, boolean bothWays) {
+            public Sides {
+                from = List.copyOf(from);
+                to = List.copyOf(to);
+            }
         }
     }
 

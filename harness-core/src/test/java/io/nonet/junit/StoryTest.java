@@ -85,6 +85,37 @@ class StoryTest {
     }
 
     @Test
+    void stepsAndChecksKeepTheirIdsWhenTheyFail() {
+        Runnable dry = () -> assertThat(0).isPositive();
+
+        assertThatThrownBy(() -> story.step("rain", "it rains", dry)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> story.check("wet", "it is wet", dry)).isInstanceOf(AssertionError.class);
+
+        assertThat(timeline.snapshot().values(Step.class))
+                .extracting(step -> step.id().orElse(""))
+                .containsExactly("rain", "rain");
+        assertThat(timeline.snapshot().values(Check.class))
+                .extracting(check -> check.id().orElse(""))
+                .containsExactly("wet");
+    }
+
+    @Test
+    void theCheckOfABoundNamesItsMeasurement() {
+        story.measure("drought", Duration.ofSeconds(1), new Bound(2, "s", "two"));
+
+        assertThat(timeline.snapshot().values(Check.class)).singleElement().satisfies(check -> {
+            assertThat(check.measurement()).contains("drought");
+            assertThat(check.id()).contains("drought-within-bound");
+        });
+    }
+
+    @Test
+    void aTimeOutInUnknownWordsKeepsThem() {
+        assertThat(Story.reason(new ConditionTimeoutException("Gave up on 'rain'\n")))
+                .isEqualTo("Gave up on 'rain'");
+    }
+
+    @Test
     void recordsAPassedCheck() {
         story.check("it is wet", () -> assertThat(true).isTrue());
 
