@@ -138,16 +138,19 @@ public final class Injection implements AutoCloseable {
     public Duration awaitHealthy(Duration limit) {
         Timeline timeline = chaos.cluster.timeline();
         String name = "the cluster is ready again after " + label();
+        String checkId = "ready-after-" + id() + "-" + fault().kind();
         String expected = "within " + limit.toSeconds() + " s";
         long start = timeline.nanos();
         try {
             chaos.cluster.readiness().recover(limit);
         } catch (NotReadyException e) {
-            timeline.record(Observation.Check.of(name, false, expected, String.join("; ", e.problems())));
+            timeline.record(Observation.Check.of(name, false, expected, String.join("; ", e.problems()))
+                    .withId(checkId));
             throw e;
         }
         Duration took = timeline.since(start);
-        timeline.record(Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms"));
+        timeline.record(Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
+                .withId(checkId));
         return took;
     }
 
@@ -162,8 +165,17 @@ public final class Injection implements AutoCloseable {
     }
 
     void record(FaultStage stage, String detail) {
+        Optional<Boolean> endedEarly =
+                stage == FaultStage.HEALED ? Optional.of(detail.equals(ENDED_EARLY)) : Optional.empty();
         chaos.cluster
                 .timeline()
-                .record(new Observation.Fault(label(), fault().kind(), fault().targets(), stage, Optional.of(detail)));
+                .record(new Observation.Fault(
+                        label(),
+                        fault().kind(),
+                        fault().targets(),
+                        stage,
+                        Optional.of(detail),
+                        Optional.of(AffectedParts.of(fault())),
+                        endedEarly));
     }
 }

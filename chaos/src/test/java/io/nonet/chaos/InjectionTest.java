@@ -31,6 +31,13 @@ class InjectionTest {
         }
 
         assertThat(healings(cluster)).containsExactly(Observation.Fault.ENDED_EARLY);
+        assertThat(cluster.timeline().snapshot().values(Observation.Fault.class))
+                .last()
+                .satisfies(fault -> {
+                    assertThat(fault.endedEarly()).contains(true);
+                    assertThat(fault.affected())
+                            .contains(Observation.Fault.Affected.ofNode("consul-0", Optional.empty()));
+                });
     }
 
     @Test
@@ -43,6 +50,9 @@ class InjectionTest {
         }
 
         assertThat(healings(cluster)).containsExactly("healed");
+        assertThat(cluster.timeline().snapshot().values(Observation.Fault.class))
+                .extracting(Observation.Fault::endedEarly)
+                .containsExactly(Optional.empty(), Optional.of(false));
     }
 
     @Test
