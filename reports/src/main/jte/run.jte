@@ -104,7 +104,7 @@
 @endif
 <ul class="proved">
 @for(var check : Page.rows(run.passedChecks()))
-<li><span class="ok" aria-hidden="true">✓</span> <bdi>${Words.name(check.name())}</bdi>@if(check.held() > 1) <span class="times">× ${check.held()}</span>@endif</li>
+<li><span class="ok" aria-hidden="true">✓</span> <bdi>${Words.name(check.last())}</bdi>@if(check.held() > 1) <span class="times">× ${check.held()}</span>@endif</li>
 @endfor
 </ul>
 <p class="note">${Page.missingRows(run.passedChecks())}</p>

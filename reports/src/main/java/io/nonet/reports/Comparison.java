@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.VisibleText;
 import io.nonet.reports.model.RequestStats.Counts;
@@ -35,19 +36,19 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
     private static final int MAX_NAME = 44;
 
     /**
-     * Compares two runs. If a run has several numbers of one name, the largest counts. The total duration is left out if either run
-     * is incomplete.
+     * Compares two runs. Steps and checks are paired by id if both have one, else by name; a pair has its name in the second run. If a run
+     * has several numbers of one id or name, the largest counts. The total duration is left out if either run is incomplete.
      */
     public static Comparison of(RunReport before, RunReport after) {
-        boolean complete = before.ending().complete() && after.ending().complete();
-        Map<Figure, Double> old = figures(before, complete);
-        Map<Figure, Double> now = figures(after, complete);
+        Map<Figure, String> names = new LinkedHashMap<>();
+        Map<Figure, Double> old = figures(before, after, names);
+        Map<Figure, Double> now = figures(after, before, names);
         Set<Figure> figures = new LinkedHashSet<>(old.keySet());
         figures.addAll(now.keySet());
         List<Difference> differences = figures.stream()
                 .map(one -> new Difference(
                         one.kind(),
-                        one.name(),
+                        names.getOrDefault(one, one.key().text()),
                         one.unit(),
                         Optional.ofNullable(old.get(one)),
                         Optional.ofNullable(now.get(one))))
@@ -55,20 +56,48 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
         return new Comparison(before, after, differences);
     }
 
-    /** Identifies a number of a run. */
-    private record Figure(String kind, String name, String unit) {}
+    /** What pairs something with its counterpart in the other run: its id, or its name. */
+    private record PairKey(String text, boolean isId) {
+        /** The id, unless there is none, or the other run knows the same thing by its name only. */
+        static PairKey of(Optional<String> id, String name, Set<PairKey> ofOtherRun) {
+            PairKey own = of(id, name);
+            PairKey byName = new PairKey(name, false);
+            return !ofOtherRun.contains(own) && ofOtherRun.contains(byName) ? byName : own;
+        }
 
-    private static Map<Figure, Double> figures(RunReport run, boolean withDuration) {
+        static PairKey of(Optional<String> id, String name) {
+            return new PairKey(id.orElse(name), id.isPresent());
+        }
+    }
+
+    /** Identifies a number of a run. */
+    private record Figure(String kind, PairKey key, String unit) {
+        Figure(String kind, String name, String unit) {
+            this(kind, new PairKey(name, false), unit);
+        }
+    }
+
+    /** The numbers of a run. Puts the names of its steps and phases into {@code names}. */
+    private static Map<Figure, Double> figures(RunReport run, RunReport other, Map<Figure, String> names) {
         Map<Figure, Double> figures = new LinkedHashMap<>();
-        if (withDuration) {
+        if (run.ending().complete() && other.ending().complete()) {
             figures.put(new Figure("run", "whole run", "s"), run.endNanos() / NANOS);
         }
         run.measurements().forEach(seen -> {
             Measurement measured = seen.observation();
             figures.merge(new Figure("measured", measured.name(), measured.unit()), measured.value(), Math::max);
         });
+        Set<PairKey> otherSteps = other.stepTimes().stream()
+                .filter(time -> time.kind() == StepTime.Kind.STEP)
+                .map(time -> PairKey.of(time.id(), time.name()))
+                .collect(Collectors.toSet());
         for (StepTime time : run.stepTimes()) {
-            figures.merge(new Figure(Words.of(time.kind()), time.name(), "s"), time.nanos() / NANOS, Math::max);
+            Figure figure = new Figure(Words.of(time.kind()), PairKey.of(time.id(), time.name(), otherSteps), "s");
+            double seconds = time.nanos() / NANOS;
+            if (seconds >= figures.getOrDefault(figure, seconds)) {
+                figures.put(figure, seconds);
+                names.put(figure, time.name());
+            }
         }
         Counts total = run.requests().total();
         if (total.total() > 0) {
@@ -112,8 +141,8 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
                     .stripTrailing());
         }
         lines.add("");
-        heldOnlyIn(before, after).forEach(name -> lines.add("no longer proved: " + words(name)));
-        heldOnlyIn(after, before).forEach(name -> lines.add("proved now: " + words(name)));
+        heldOnlyIn(before, after).forEach(check -> lines.add("no longer proved: " + oneLine(Words.name(check))));
+        heldOnlyIn(after, before).forEach(check -> lines.add("proved now: " + oneLine(Words.name(check))));
         List<Difference> slower = differences.stream()
                 .filter(Difference::slower)
                 .sorted(comparing((Difference one) -> one.percent().orElse(Double.MAX_VALUE))
@@ -144,8 +173,8 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
             difference.percent().ifPresent(value -> each.put("percent", value));
             each.put("slower", difference.slower()).put("faster", difference.faster());
         }
-        heldOnlyIn(before, after).forEach(json.putArray("noLongerProved")::add);
-        heldOnlyIn(after, before).forEach(json.putArray("newlyProved")::add);
+        heldOnlyIn(before, after).stream().map(Check::name).forEach(json.putArray("noLongerProved")::add);
+        heldOnlyIn(after, before).stream().map(Check::name).forEach(json.putArray("newlyProved")::add);
         return VisibleText.ofLines(json.toPrettyString());
     }
 
@@ -157,11 +186,24 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
     }
 
     /** The checks that held in the first of these runs only. */
-    private static List<String> heldOnlyIn(RunReport run, RunReport other) {
-        List<String> names = new ArrayList<>(
-                run.passedChecks().stream().map(CheckResult::name).toList());
-        names.removeAll(other.passedChecks().stream().map(CheckResult::name).collect(Collectors.toSet()));
-        return names;
+    private static List<Check> heldOnlyIn(RunReport run, RunReport other) {
+        Map<PairKey, Check> held = held(run, other);
+        held.keySet().removeAll(held(other, run).keySet());
+        return List.copyOf(held.values());
+    }
+
+    /** The checks that held every time, also under other names of their id. */
+    private static Map<PairKey, Check> held(RunReport run, RunReport other) {
+        Set<PairKey> otherChecks = other.checks().stream()
+                .map(check -> PairKey.of(check.last().id(), check.name()))
+                .collect(Collectors.toSet());
+        Map<PairKey, Check> checks = new LinkedHashMap<>();
+        for (CheckResult result : run.checks()) {
+            PairKey key = PairKey.of(result.last().id(), result.name(), otherChecks);
+            checks.merge(key, result.last(), (first, later) -> later.passed() ? first : later);
+        }
+        checks.values().removeIf(check -> !check.passed());
+        return checks;
     }
 
     /** A recorded name in words. */

@@ -77,6 +77,46 @@ class ComparisonTest {
                 .isEqualTo(bad);
     }
 
+    @Test
+    void pairsRewordedStepsAndChecksByTheirIds() throws IOException {
+        Comparison comparison = Comparison.of(withId("id", "cut", 1), withId("id", "isolate", 2));
+        assertThat(comparison.lines()).endsWith("", "Slower in B:", "  step isolate: 2 s instead of 1 s");
+    }
+
+    @Test
+    void pairsByNameIfOnlyOneRunHasIds() throws IOException {
+        RunReport older = run(new TestingRun()
+                .at(1, Check.of("cut", true, "1", "1"))
+                .at(2, Step.finished("cut", Duration.ofSeconds(2)))
+                .at(3, PASSED));
+        assertThat(Comparison.of(withId("id", "cut", 1), older).lines())
+                .endsWith("", "Slower in B:", "  step cut: 2 s instead of 1 s");
+        assertThat(Comparison.of(older, withId("id", "cut", 1)).differences()).anyMatch(Comparison.Difference::faster);
+    }
+
+    @Test
+    void doesNotPairDifferentIdsOfOneName() throws IOException {
+        assertThat(Comparison.of(withId("one", "cut", 1), withId("other", "cut", 2))
+                        .lines())
+                .endsWith("no longer proved: cut", "proved now: cut", "Nothing got slower.");
+    }
+
+    @Test
+    void anIdIsNotProvedIfOneOfItsChecksFailed() throws IOException {
+        RunReport broken = run(new TestingRun()
+                .at(1, Check.of("a is up", true, "1", "1").withId("up"))
+                .at(2, Check.of("b is up", false, "1", "0").withId("up")));
+        assertThat(Comparison.of(withId("up", "a is up", 1), broken).lines()).contains("no longer proved: a is up");
+    }
+
+    /** A run with a step and a check of this id and name. */
+    private RunReport withId(String id, String name, int seconds) throws IOException {
+        return run(new TestingRun()
+                .at(1, Check.of(name, true, "1", "1").withId(id))
+                .at(2, Step.finished(name, Duration.ofSeconds(seconds)).withId(id))
+                .at(3, PASSED));
+    }
+
     private static TestingRun whole() {
         return new TestingRun()
                 .at(1, Check.of("nothing is lost", true, "1", "1"))

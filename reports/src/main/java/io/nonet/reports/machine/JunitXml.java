@@ -149,7 +149,7 @@ public final class JunitXml {
         lines.add("run: " + run.started().runId());
         lines.add("run it again: " + run.started().command());
         for (CheckResult check : run.checks()) {
-            lines.add((check.passed() ? "check held: " : "check did not hold: ") + Words.name(check.name()));
+            lines.add((check.passed() ? "check held: " : "check did not hold: ") + Words.name(check.last()));
         }
         for (TimedObservation<Measurement> seen : run.measurements()) {
             Measurement measured = seen.observation();

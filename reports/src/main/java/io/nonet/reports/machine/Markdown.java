@@ -93,7 +93,7 @@ public final class Markdown {
         if (!passed.isEmpty()) {
             out.append("<details><summary>Checks that held: " + passed.size() + "</summary>\n\n");
             for (CheckResult check : passed) {
-                out.append("- " + text(Words.name(check.name())) + "\n");
+                out.append("- " + text(Words.name(check.last())) + "\n");
             }
             out.append("\n</details>\n\n");
         }

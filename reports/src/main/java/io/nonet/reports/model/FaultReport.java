@@ -1,8 +1,9 @@
 package io.nonet.reports.model;
 
 import io.nonet.observe.FaultStage;
-import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Fault;
+import io.nonet.observe.Observation.Fault.Affected;
+import io.nonet.observe.Observation.Fault.Sides;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.Tone;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,24 +19,27 @@ import java.util.stream.Collectors;
  *
  * @param id unique in the run
  * @param targets the affected nodes, services or links
+ * @param affected the targets as data
+ * @param endedEarly whether it was no longer in place when it was healed
  * @param stages without stages that were not reached
  */
-public record FaultReport(String id, String kind, List<String> targets, Map<FaultStage, Reached> stages) {
+public record FaultReport(
+        String id,
+        String kind,
+        List<String> targets,
+        Affected affected,
+        boolean endedEarly,
+        Map<FaultStage, Reached> stages) {
     /** The kind of a fault that ends without being healed. */
     static final String RESTART = "restart";
 
     private static final int MAX_DETAIL = 300;
 
-    private static final Pattern TWO_SIDES = Pattern.compile("([^ ]+) \\| ([^ ]+)");
-    private static final Pattern ONE_WAY = Pattern.compile("([^ ]+) > ([^ ]+)");
-    /** The recorded detail of a partition that affected only a part of the traffic, such as {@code drop, tcp of consul}. */
-    private static final Pattern PARTIAL =
-            Pattern.compile("(?:drop|refuse), (?!tcp and udp$)(tcp and udp|tcp|udp)(| of consul| of nomad)");
-
-    private static final Pattern AGENT = Pattern.compile("([^/]+)/(consul|nomad)");
+    private static final Map<String, String> AGENTS = Map.of("consul", "Consul", "nomad", "Nomad");
     /** More than three names, separated by commas. */
     private static final Pattern MANY_NODES = Pattern.compile("(?<![^ ,])[^ ,]++(?:,[^ ,]++){3,}+");
 
+    private static final int MAX_NAMES = 3;
     private static final int MAX_LENGTH = 120;
     private static final int MAX_TARGETS = 2000;
 
@@ -47,6 +50,12 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
      * @param detail what was done, or what proved it; shortened if it is long; may be empty
      */
     public record Reached(long nanos, String detail) {}
+
+    /** A fault that has not reached a stage yet. */
+    static FaultReport of(Fault fault) {
+        return new FaultReport(
+                fault.id(), fault.kind(), fault.targets(), fault.affected().orElseThrow(), false, Map.of());
+    }
 
     static String word(FaultStage stage) {
         return switch (stage) {
@@ -59,10 +68,14 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
 
     /** The same fault after it reached a stage; unchanged if it had reached that stage before. */
     FaultReport reached(long nanos, Fault fault) {
+        if (stages.containsKey(fault.stage())) {
+            return this;
+        }
         String detail = Words.shortened(fault.detail().orElse(""), MAX_DETAIL);
         Map<FaultStage, Reached> more = new TreeMap<>(stages);
-        more.putIfAbsent(fault.stage(), new Reached(nanos, detail));
-        return new FaultReport(id, kind, targets, more);
+        more.put(fault.stage(), new Reached(nanos, detail));
+        boolean early = fault.stage() == FaultStage.HEALED ? fault.endedEarly().orElse(false) : endedEarly;
+        return new FaultReport(id, kind, targets, affected, early, more);
     }
 
     /** The fault's lane in the timeline, with a bar for each stage. */
@@ -85,22 +98,13 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
 
     /** What proved its effect; empty if nothing did. */
     public String proof() {
-        return detail(FaultStage.PROVED);
-    }
-
-    private String detail(FaultStage stage) {
-        return Optional.ofNullable(stages.get(stage)).map(Reached::detail).orElse("");
+        return Optional.ofNullable(stages.get(FaultStage.PROVED))
+                .map(Reached::detail)
+                .orElse("");
     }
 
     public Optional<Long> at(FaultStage stage) {
         return Optional.ofNullable(stages.get(stage)).map(Reached::nanos);
-    }
-
-    /** Whether it was no longer in place when it was healed. */
-    boolean endedEarly() {
-        return Optional.ofNullable(stages.get(FaultStage.HEALED))
-                .filter(healed -> healed.detail().equals(Observation.Fault.ENDED_EARLY))
-                .isPresent();
     }
 
     /** When it reached its stages, such as {@code injected at +2.790 s, in effect at +6.003 s}. */
@@ -134,57 +138,64 @@ public record FaultReport(String id, String kind, List<String> targets, Map<Faul
                         ? "At " + begun
                         : "From " + begun + (endedEarly() ? " to at most " : " to ") + end)
                 + " "
-                + effect(Words.shortened(String.join(", ", targets), MAX_TARGETS))
+                + effect()
                 + (at(FaultStage.PROVED).isPresent() ? "." : ", effect not confirmed.");
     }
 
-    private String effect(String target) {
+    private String effect() {
         return switch (kind) {
-            case "partition" -> cutOff(target) + limit();
-            case "pause" -> agent(target) + " was paused";
-            case "kill" -> agent(target) + " was killed";
-            case "stop" -> agent(target) + " was stopped";
-            case RESTART -> agent(target) + " was restarted";
-            case "machine-down" -> nodes(target) + " was powered off";
-            default -> "the fault " + Words.shortened(kind, MAX_LENGTH) + " was active on " + nodes(target);
+            case "partition" ->
+                affected.sides()
+                                .map(FaultReport::cutOff)
+                                .orElseGet(() -> "the network was partitioned: " + briefTargets())
+                        + traffic();
+            case "pause" -> agent() + " was paused";
+            case "kill" -> agent() + " was killed";
+            case "stop" -> agent() + " was stopped";
+            case RESTART -> agent() + " was restarted";
+            case "machine-down" -> briefTargets() + " was powered off";
+            default -> "the fault " + Words.shortened(kind, MAX_LENGTH) + " was active on " + briefTargets();
         };
     }
 
-    private static String cutOff(String targets) {
-        Matcher twoSides = TWO_SIDES.matcher(targets);
-        if (twoSides.matches()) {
-            String one = twoSides.group(1);
-            return nodes(one) + (one.contains(",") ? " were" : " was") + " cut off from " + nodes(twoSides.group(2));
-        }
-        Matcher oneWay = ONE_WAY.matcher(targets);
-        return oneWay.matches()
-                ? nodes(oneWay.group(1)) + " could not send to " + nodes(oneWay.group(2))
-                : "the network was partitioned: " + nodes(targets);
+    private static String cutOff(Sides sides) {
+        String cutOff = sides.from().size() > 1 ? " were cut off from " : " was cut off from ";
+        return nodes(sides.from()) + (sides.bothWays() ? cutOff : " could not send to ") + nodes(sides.to());
     }
 
-    /** The traffic that a partition affected, such as {@code (only UDP)}; empty if that was all, or if an older run file does not say. */
-    private String limit() {
-        Matcher partial = PARTIAL.matcher(detail(FaultStage.INJECTED));
-        if (!partial.matches()) {
+    /** The traffic that a partition affected, such as {@code (only UDP)}; empty if that was all, or if the run file does not say. */
+    private String traffic() {
+        if (affected.protocol().isEmpty() && affected.system().isEmpty()) {
             return "";
         }
-        String protocol = partial.group(1).toUpperCase(Locale.ROOT);
-        String agent = partial.group(2).replace("consul", "Consul").replace("nomad", "Nomad");
-        return " (only " + (protocol.equals("TCP AND UDP") ? "traffic" : protocol) + agent + ")";
+        String protocol =
+                affected.protocol().map(name -> name.toUpperCase(Locale.ROOT)).orElse("traffic");
+        return " (only " + Words.shortened(protocol, MAX_LENGTH)
+                + affected.system()
+                        .map(system -> " of " + AGENTS.get(Words.of(system)))
+                        .orElse("") + ")";
     }
 
     /** Such as {@code Consul on consul-0}. */
-    private static String agent(String target) {
-        Matcher agent = AGENT.matcher(target);
-        return agent.matches()
-                ? (agent.group(2).equals("consul") ? "Consul" : "Nomad") + " on " + agent.group(1)
-                : nodes(target);
+    private String agent() {
+        return affected.service()
+                .map(AGENTS::get)
+                .flatMap(agent -> affected.node().map(node -> agent + " on " + Words.shortened(node, MAX_TARGETS)))
+                .orElseGet(this::briefTargets);
     }
 
     /** The names; the number of nodes if there are more than three. */
-    private static String nodes(String names) {
+    private static String nodes(List<String> names) {
+        return names.size() > MAX_NAMES
+                ? names.size() + " nodes"
+                : Words.shortened(String.join(",", names), MAX_LENGTH);
+    }
+
+    /** The targets as they were recorded, with long lists of names abbreviated. */
+    private String briefTargets() {
+        String all = Words.shortened(String.join(", ", targets), MAX_TARGETS);
         String counted =
-                MANY_NODES.matcher(names).replaceAll(found -> found.group().split(",", -1).length + " nodes");
+                MANY_NODES.matcher(all).replaceAll(found -> found.group().split(",", -1).length + " nodes");
         return Words.shortened(counted, MAX_LENGTH);
     }
 }

@@ -4,13 +4,14 @@ import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
+import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
-import io.nonet.reports.model.RunReport.StepTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -45,9 +46,6 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
             Map.of("consul", "Consul", "consuls", "Consul's", "nomad", "Nomad", "nomads", "Nomad's");
 
     private static final Set<String> ACRONYMS = Set.of("dns", "http", "tcp", "tls", "udp");
-
-    /** The recorded reason of every test that passes. */
-    private static final String EVERY_CHECK_HELD = "every check held";
 
     private static final Pattern FIRST_WORD = Pattern.compile("^\\p{Ll}\\p{L}*(?=[ :,]|$)");
     private static final Pattern END_OF_SENTENCE = Pattern.compile("[.:!?…]$");
@@ -118,14 +116,9 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
             case PASSED -> whyPassed(run);
             case FAILED -> whyFailed(run);
             case INCONCLUSIVE -> "This run shows neither success nor failure. " + reasonOrFailure(run);
-            case VACUOUS -> vacuous(reasonOrFailure(run));
+            case VACUOUS -> (run.ending().statesVerdict() ? "" : "This run proves nothing. ") + reasonOrFailure(run);
             case UNSUPPORTED -> "This environment does not support the run. " + reasonOrFailure(run);
         };
-    }
-
-    /** Many reasons say it themselves, such as {@code too few requests succeeded, so the run proves nothing}. */
-    private static String vacuous(String reason) {
-        return reason.contains("proves nothing") ? reason : "This run proves nothing. " + reason;
     }
 
     /** Why the run proved nothing, which can also be why a check did not hold; if no reason is recorded, the first failure. */
@@ -139,7 +132,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
             return checks(run);
         }
         String reason = run.ending().reason();
-        return reason.isBlank() || reason.equals(EVERY_CHECK_HELD)
+        return reason.isBlank() || run.ending().statesVerdict()
                 ? "The run ended without an error. It recorded no check."
                 : sentence(reason);
     }
@@ -148,8 +141,11 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         String lost = run.tried().stream()
                 .filter(tried -> tried.verdict() == Verdict.FAILED)
                 .map(JobTried::disturbance)
+                .distinct()
                 .collect(Collectors.joining(", "));
-        return lost.isEmpty() ? firstFailure(run) : "The job did not survive: " + lost + ".";
+        return lost.isEmpty()
+                ? firstFailure(run)
+                : (hasSeveralJobs(run) ? "A job" : "The job") + " did not survive: " + lost + ".";
     }
 
     /** The first failure; if there is none, why the run ended. */
@@ -164,15 +160,13 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
 
     private static void steps(RunReport run, List<String> story) {
         List<String> steps = run.stepTimes().stream()
-                .filter(time -> time.kind() == StepTime.Kind.STEP && time.nanos() > 0)
-                .filter(time -> !time.name().startsWith("wait "))
+                .filter(time -> time.is(StepKind.ACTION) && time.nanos() > 0)
                 .map(time -> Words.shortened(time.name(), MAX_STEP_LENGTH))
                 .distinct()
                 .toList();
         if (!steps.isEmpty()) {
             int more = steps.size() - MAX_STEPS;
-            boolean waited =
-                    run.stepTimes().stream().anyMatch(time -> time.name().startsWith("wait "));
+            boolean waited = run.stepTimes().stream().anyMatch(time -> time.is(StepKind.WAIT));
             story.add(Words.amount(steps.size(), "steps")
                     + (waited ? " besides waits: " : ": ")
                     + String.join("; ", steps.subList(0, Math.min(steps.size(), MAX_STEPS)))
@@ -206,10 +200,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
 
     private static void results(RunReport run, List<String> story) {
         if (!run.tried().isEmpty()) {
-            long survived = run.tried().stream()
-                    .filter(tried -> tried.verdict() == Verdict.PASSED)
-                    .count();
-            story.add("The job survived " + survived + " of " + run.tried().size() + " disturbances.");
+            story.add(survival(run));
         }
         if (!run.promises().isEmpty()) {
             long kept = run.promises().stream().filter(Promised::held).count();
@@ -231,6 +222,35 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 });
     }
 
+    private static String survival(RunReport run) {
+        Collection<List<JobTried>> disturbances = run.tried().stream()
+                .collect(Collectors.groupingBy(JobTried::disturbance))
+                .values();
+        boolean several = hasSeveralJobs(run);
+        String jobs = several ? "The jobs" : "The job";
+        if (run.tried().stream().allMatch(JobTried::cameBackUnchecked)) {
+            return jobs + " came back after " + Words.amount(disturbances.size(), "disturbances")
+                    + (several ? ", but were" : ", but was") + " not checked.";
+        }
+        long survived = disturbances.stream().filter(Narrative::survived).count();
+        return jobs + " survived " + survived + " of " + disturbances.size() + " disturbances.";
+    }
+
+    /** Whether a job survived a disturbance, and all others at least came back. */
+    private static boolean survived(List<JobTried> jobs) {
+        return jobs.stream().anyMatch(job -> job.verdict() == Verdict.PASSED)
+                && jobs.stream().allMatch(job -> job.verdict() == Verdict.PASSED || job.cameBackUnchecked());
+    }
+
+    private static boolean hasSeveralJobs(RunReport run) {
+        return run.tried().stream()
+                        .flatMap(tried -> tried.details().stream())
+                        .map(JobTried.Details::job)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     private static String checks(RunReport run) {
         int all = run.checks().size();
         int held = run.passedChecks().size();
@@ -241,19 +261,16 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         return all == 1 ? "The only check held." : "All " + all + checks;
     }
 
-    /** Warnings about versions, which are recorded as steps of no duration. */
     private static void warnings(RunReport run, List<String> story) {
         run.stepTimes().stream()
-                .filter(time -> time.kind() == StepTime.Kind.STEP
-                        && time.nanos() == 0
-                        && time.error().isEmpty())
+                .filter(time -> time.is(StepKind.WARNING))
                 .limit(MAX_WARNINGS)
                 .forEach(time -> story.add(sentence(time.name())));
     }
 
     private static String reason(RunReport run, String outcome) {
         String reason = run.ending().reason().strip();
-        boolean known = (run.passed() && reason.equals(EVERY_CHECK_HELD))
+        boolean known = (run.passed() && run.ending().statesVerdict())
                 || outcome.toLowerCase(Locale.ROOT).contains(reason.toLowerCase(Locale.ROOT))
                 || run.failures().stream()
                         .map(failure -> failure.why().strip())

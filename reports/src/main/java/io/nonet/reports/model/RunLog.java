@@ -175,7 +175,7 @@ final class RunLog {
             String actual = check.actual()
                     .map(text -> (expected.isEmpty() ? "" : ", but was ") + text.strip())
                     .orElse("");
-            addFailure(nanos, "check did not hold: " + Words.name(check.name()), expected + actual);
+            addFailure(nanos, "check did not hold: " + Words.name(check), expected + actual);
         } else if (seen instanceof Step step && step.stage() == StepStage.FAILED) {
             addFailure(nanos, "step failed: " + step.description(), step.error().orElse(""));
         } else if (seen instanceof HistoryJudged judged && judged.verdict() == Verdict.FAILED) {

@@ -64,8 +64,8 @@ public final class RunReader {
     private static final int MAX_HISTORIES = 24;
 
     private static final int MAX_FAULTS = 300;
-    /** Far more than there are disturbances. */
-    private static final int MAX_JOB_TRIALS = 100;
+    /** There is one for each disturbance and job. */
+    private static final int MAX_JOB_TRIALS = 500;
 
     private static final int MAX_STEP_LANES = 6;
 
@@ -78,7 +78,7 @@ public final class RunReader {
     private @Nullable RunFinished finished;
     private long lastNanos;
 
-    private final Map<String, CheckResult> checks = new LinkedHashMap<>();
+    private final Map<CheckKey, CheckResult> checks = new LinkedHashMap<>();
     private final List<TimedObservation<Measurement>> measurements = new ArrayList<>();
     private final List<StepTime> stepTimes = new ArrayList<>();
     private final List<Promised> promises = new ArrayList<>();
@@ -98,6 +98,8 @@ public final class RunReader {
     private final List<LaneBuilder> stepLanes = new ArrayList<>();
     /** The start times of unfinished steps by name; steps of one name may overlap. */
     private final Map<String, Deque<Long>> unfinishedSteps = new HashMap<>();
+
+    private record CheckKey(Optional<String> id, String name) {}
 
     private RunReader() {}
 
@@ -123,7 +125,7 @@ public final class RunReader {
         }
         try {
             RunReader reader = new RunReader();
-            return reader.report(runFile, RunFileReader.read(runFile, reader::add));
+            return reader.report(runFile, RunFileReader.read(runFile, seen -> reader.add(OlderRuns.upgraded(seen))));
         } catch (OutOfMemoryError e) {
             // The memory can be freed by now, so a caller with several runs can continue.
             throw new UnusableFolderException(
@@ -181,8 +183,9 @@ public final class RunReader {
     }
 
     private void add(long nanos, Check check) {
-        if (checks.containsKey(check.name()) || checks.size() < (check.passed() ? MAX_RESULTS : 2 * MAX_RESULTS)) {
-            checks.merge(check.name(), CheckResult.of(nanos, check), CheckResult::and);
+        CheckKey key = new CheckKey(check.id(), check.name());
+        if (checks.containsKey(key) || checks.size() < (check.passed() ? MAX_RESULTS : 2 * MAX_RESULTS)) {
+            checks.merge(key, CheckResult.of(nanos, check), CheckResult::and);
         } else {
             resultsLeftOut++;
         }
@@ -197,7 +200,10 @@ public final class RunReader {
             return;
         }
         long length = step.duration().orElse(Duration.ZERO).toNanos();
-        add(stepTimes, MAX_RESULTS, new StepTime(name, StepTime.Kind.STEP, nanos, length, step.error()));
+        add(
+                stepTimes,
+                MAX_RESULTS,
+                new StepTime(name, StepTime.Kind.STEP, nanos, length, step.error(), step.kind(), step.id()));
         Deque<Long> starts = unfinishedSteps.getOrDefault(name, new ArrayDeque<>());
         long from = starts.isEmpty() ? Math.max(0, nanos - length) : starts.pop();
         if (starts.isEmpty()) {
@@ -211,7 +217,17 @@ public final class RunReader {
     private void add(long nanos, Phase phase) {
         String name = phase.name();
         long length = phase.duration().toNanos();
-        add(stepTimes, MAX_RESULTS, new StepTime(name, StepTime.Kind.PHASE, nanos, length, Optional.empty()));
+        add(
+                stepTimes,
+                MAX_RESULTS,
+                new StepTime(
+                        name,
+                        StepTime.Kind.PHASE,
+                        nanos,
+                        length,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
         phaseLane.add(new Bar(Math.max(0, nanos - length), nanos, Tone.DONE, name, "phase " + name));
     }
 
@@ -220,7 +236,7 @@ public final class RunReader {
             faultsLeftOut.add(fault.id());
             return;
         }
-        FaultReport begun = new FaultReport(fault.id(), fault.kind(), fault.targets(), Map.of());
+        FaultReport begun = FaultReport.of(fault);
         faults.put(fault.id(), faults.getOrDefault(fault.id(), begun).reached(nanos, fault));
     }
 

@@ -12,6 +12,7 @@ import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
+import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
@@ -159,8 +160,21 @@ public record RunReport(
      *
      * @param endNanos when it ended, since the run began
      * @param error empty unless it failed
+     * @param stepKind empty for a phase
+     * @param id the same in other runs, even if the name is not; empty if it has none
      */
-    public record StepTime(String name, StepTime.Kind kind, long endNanos, long nanos, Optional<String> error) {
+    public record StepTime(
+            String name,
+            StepTime.Kind kind,
+            long endNanos,
+            long nanos,
+            Optional<String> error,
+            Optional<StepKind> stepKind,
+            Optional<String> id) {
+        boolean is(StepKind wanted) {
+            return stepKind.equals(Optional.of(wanted));
+        }
+
         public enum Kind {
             STEP,
             PHASE
@@ -172,10 +186,12 @@ public record RunReport(
      *
      * @param verdict empty if the record has no end, because Nonet was killed or is still running
      * @param reason for the verdict; shortened if it is long; untrusted text
+     * @param statesVerdict whether the reason says what the verdict means
      * @param lastLine the number of the run file's last line, counted from 1
      * @param cutOff whether the last line is incomplete
      */
-    public record Ending(Optional<Verdict> verdict, String reason, int lastLine, boolean cutOff) {
+    public record Ending(
+            Optional<Verdict> verdict, String reason, boolean statesVerdict, int lastLine, boolean cutOff) {
         private static final int MAX_REASON = 2000;
 
         public Ending {
@@ -189,7 +205,8 @@ public record RunReport(
                     : "the run file ends with line " + end.lines()
                             + ", before the end of the run: Nonet was killed, or is still running";
             String reason = last.map(RunFinished::reason).orElse(where);
-            return new Ending(last.map(RunFinished::verdict), reason, end.lines(), end.cutOff());
+            boolean statesVerdict = last.flatMap(RunFinished::statesVerdict).orElse(false);
+            return new Ending(last.map(RunFinished::verdict), reason, statesVerdict, end.lines(), end.cutOff());
         }
 
         public boolean complete() {
@@ -202,7 +219,7 @@ public record RunReport(
     }
 
     /**
-     * The result of all checks of one name.
+     * The result of all checks of one name and id.
      *
      * @param last the last check that did not hold; if all held, the last check. Its texts are untrusted, and shortened if they are long
      * @param lastNanos the time of that check
@@ -217,7 +234,8 @@ public record RunReport(
             String name = Words.shortened(last.name(), MAX_NAME);
             Optional<String> expected = last.expected().map(text -> Words.shortened(text, MAX_LENGTH));
             Optional<String> actual = last.actual().map(text -> Words.shortened(text, MAX_LENGTH));
-            last = new Check(name, last.passed(), expected, actual, last.bound());
+            Optional<String> measurement = last.measurement().map(text -> Words.shortened(text, MAX_NAME));
+            last = new Check(name, last.passed(), expected, actual, last.bound(), last.id(), measurement);
         }
 
         static CheckResult of(long nanos, Check check) {

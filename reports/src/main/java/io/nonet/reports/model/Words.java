@@ -12,14 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Turns recorded names, numbers and units into text for people. */
 public final class Words {
-    /** The name of a measurement, such as {@code election-time}, or of the check of its limit; not {@code consul-0}. */
-    private static final Pattern RECORDED =
-            Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)( is within its bound)?");
+    /** The name of a measurement, such as {@code election-time}; not {@code consul-0}. */
+    private static final Pattern RECORDED = Pattern.compile("[a-z][a-z0-9]*+(?:-[a-z][a-z0-9]*+)*+");
 
     private static final Pattern PLURAL = Pattern.compile("^(\\p{L}+)s\\b");
     private static final Map<String, String> UNITS =
@@ -42,10 +40,14 @@ public final class Words {
 
     /** A recorded name in words, such as {@code election time} for {@code election-time}; a sentence stays unchanged. */
     public static String name(String recorded) {
-        Matcher name = RECORDED.matcher(recorded);
-        return name.matches()
-                ? name.group(1).replace('-', ' ') + (name.group(2) == null ? "" : " is within its limit")
-                : recorded;
+        return RECORDED.matcher(recorded).matches() ? recorded.replace('-', ' ') : recorded;
+    }
+
+    /** What a check says must hold, such as {@code election time is within its limit}. */
+    public static String name(Check check) {
+        return check.measurement()
+                .map(measured -> name(measured) + " is within its limit")
+                .orElseGet(() -> name(check.name()));
     }
 
     /** A number with its unit, such as {@code 3.115 seconds} or {@code 1 write}. */
@@ -132,7 +134,7 @@ public final class Words {
 
     /** The name of a check, with its expected and its actual value. */
     static String describe(Check check) {
-        return name(check.name())
+        return name(check)
                 + check.expected().map(text -> ": expected " + text).orElse("")
                 + check.actual()
                         .map(text -> (check.passed() ? ", was " : ", but was ") + text)

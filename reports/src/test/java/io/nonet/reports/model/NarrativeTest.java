@@ -116,6 +116,49 @@ class NarrativeTest {
                         "1 step besides waits: drain nomad-client-0.", "The job survived 1 of 3 disturbances.");
     }
 
+    @Test
+    void countsADisturbanceOfSeveralJobsOnce() {
+        Narrative told = tell(new TestingRun()
+                .at(1, tried("both-failed", "web", Verdict.FAILED))
+                .at(1, tried("both-failed", "db", Verdict.FAILED))
+                .at(2, tried("one-failed", "web", Verdict.PASSED))
+                .at(2, tried("one-failed", "db", Verdict.FAILED))
+                .at(3, tried("one-unchecked", "web", Verdict.PASSED))
+                .at(3, tried("one-unchecked", "db", Verdict.INCONCLUSIVE))
+                .at(4, tried("both-unchecked", "web", Verdict.INCONCLUSIVE))
+                .at(4, tried("both-unchecked", "db", Verdict.INCONCLUSIVE))
+                .at(5, tried("one-vacuous", "web", Verdict.PASSED))
+                .at(5, tried("one-vacuous", "db", Verdict.VACUOUS))
+                .at(6, new RunFinished(Verdict.FAILED, "lost")));
+        assertThat(told.outcome()).isEqualTo("A job did not survive: both-failed, one-failed.");
+        assertThat(told.story()).containsExactly("The jobs survived 1 of 5 disturbances.");
+    }
+
+    @Test
+    void saysThatAJobCameBackUnchecked() {
+        TestingRun run = new TestingRun();
+        IntStream.range(0, 500).forEach(number -> run.at(1, tried("d" + number, "web", Verdict.INCONCLUSIVE)));
+        assertThat(tell(run).story()).containsExactly("The job came back after 500 disturbances, but was not checked.");
+    }
+
+    /** With the verdict {@code INCONCLUSIVE}, the job came back unchecked. */
+    private static JobTried tried(String disturbance, String job, Verdict verdict) {
+        var note =
+                new JobTried.Finding(JobTried.Finding.NOT_CHECKED, JobTried.Finding.NOTE, "no check", Optional.empty());
+        var details = new JobTried.Details(job, job + ".hcl", List.of(), List.of(), List.of(note), List.of());
+        return new JobTried(
+                disturbance,
+                verdict,
+                "so it went",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(details));
+    }
+
     private static JobTried tried(String disturbance, Verdict verdict) {
         return new JobTried(
                 disturbance,

@@ -12,7 +12,6 @@ class WordsTest {
     @CsvSource({
         "drain-called-complete-early, drain called complete early",
         "latency-p99, latency p99",
-        "election-time is within its bound, election time is within its limit",
         "consul-0, consul-0",
         "consul-0 itself has every acknowledged write, consul-0 itself has every acknowledged write",
         "a one-way cut stays, a one-way cut stays"
