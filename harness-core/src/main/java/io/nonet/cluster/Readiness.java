@@ -10,6 +10,7 @@ import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.consul.KeyValues;
+import io.nonet.client.nomad.DriverState;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Driver;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -370,9 +372,11 @@ public final class Readiness {
         }
         for (Driver driver : topology.drivers()) {
             if (!node.hasHealthyDriver(driver.label())) {
-                problems.add(node.name() + ": driver " + driver.label() + " is not healthy; Nomad says "
-                        + node.drivers().get(driver.label()) + ". If this lasts, run nonet heal --name "
-                        + topology.name() + ".");
+                problems.add(node.name() + ": driver " + driver.label() + " is not healthy: "
+                        + Optional.ofNullable(node.drivers().get(driver.label()))
+                                .map(DriverState::healthDescription)
+                                .orElse("Nomad has not found it")
+                        + ". If this lasts, run nonet heal --name " + topology.name() + ".");
             }
         }
         return problems;

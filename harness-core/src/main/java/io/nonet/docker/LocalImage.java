@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /** An image of this host's container engine, to copy to machines that run a Docker engine themselves. */
 public final class LocalImage {
-    private static final Duration LOAD_LIMIT = Duration.ofMinutes(5);
+    /** How long a machine's engine may take to load an image. */
+    public static final Duration LOAD_LIMIT = Duration.ofMinutes(5);
 
     /** Tags what the machine's engine has loaded. Its ID differs from the host's if only one of them uses containerd's image store. */
     private static final String SCRIPT = """
