@@ -50,7 +50,7 @@
         <!-- If true, skips the tests on containers that stand in for droplets. -->
         <skipDropletContainers>${skipScenarios}</skipDropletContainers>
         <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, SurvivalScenario, JobTrialIT, DropletCommandsIT</clusterTests>
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, SurvivalScenario, TrialIT, DropletCommandsIT</clusterTests>
         <!-- If true, a module fails if none of its tests on containers has run. -->
         <allClusterTests>false</allClusterTests>
         <!-- For the JVMs that run tests. Most of them end before the optimizing compiler pays off: it took 60 % of their processor
@@ -585,6 +585,7 @@
                         <version>3.12.0</version>
                         <configuration>
                             <doclint>all,-missing</doclint>
+                            <excludePackageNames>*.internal</excludePackageNames>
                             <failOnWarnings>true</failOnWarnings>
                             <notimestamp>true</notimestamp>
                         </configuration>

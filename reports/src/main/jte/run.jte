@@ -67,12 +67,20 @@
 <section id="tried" aria-labelledby="h-tried">
 <h2 id="h-tried">Does the job survive?</h2>
 <div class="scroll"><table>
-<thead><tr><th scope="col">Disturbance</th><th scope="col">Survived</th><th scope="col" class="n">Requests failed</th><th scope="col" class="n">No answer for</th><th scope="col" class="n">Back after</th><th scope="col">Left over</th><th scope="col">Why</th></tr></thead>
+<thead><tr><th scope="col">Disturbance</th>@if(Survival.hasSeveralJobs(run.tried()))<th scope="col">Job</th>@endif<th scope="col">Survived</th><th scope="col" class="n">Requests failed</th><th scope="col" class="n">No answer for</th><th scope="col" class="n">Back after</th><th scope="col">Left over</th><th scope="col">Why</th></tr></thead>
 <tbody>
-@for(var one : run.tried())
-<tr class="${Survival.survived(one) ? "kept" : "broken"}"><th scope="row">${one.disturbance()}</th><td>@if(Survival.survived(one))<span class="ok" aria-hidden="true">✓</span> yes@else<strong>${Survival.word(one)}</strong>@endif</td><td class="n">${Survival.requests(one)}</td><td class="n">${Survival.seconds(one.longestSilence())}</td><td class="n">${Survival.seconds(one.backAfter())}</td><td>${Survival.leftOver(one)}</td><td>${one.reason()}</td></tr>
+@for(var one : Survival.rows(run.tried()))
+<tr class="${Survival.survived(one) ? "kept" : "broken"}"><th scope="row">${one.disturbance()}</th>@if(Survival.hasSeveralJobs(run.tried()))<td>${Survival.job(one)}</td>@endif<td>@if(Survival.survived(one))<span class="ok" aria-hidden="true">✓</span> yes@else<strong>${Survival.word(one)}</strong>@endif</td><td class="n">${Survival.requests(one)}</td><td class="n">${Survival.seconds(one.longestSilence())}</td><td class="n">${Survival.seconds(one.backAfter())}</td><td>${Survival.leftOver(one)}</td><td>@for(var line : one.reason().lines().toList())<p>${line}</p>@endfor@for(var remark : Survival.remarks(one))<p class="note">${remark}</p>@endfor</td></tr>
 @endfor
 </tbody></table></div>
+@if(!Survival.asked(run.tried()).isEmpty())
+<h3>Asked</h3>
+<ul>@for(var asked : Survival.asked(run.tried()))<li>${asked}</li>@endfor</ul>
+@endif
+@if(!Survival.notChecked(run.tried()).isEmpty())
+<h3>Not checked</h3>
+<ul>@for(var gap : Survival.notChecked(run.tried()))<li>${gap}</li>@endfor</ul>
+@endif
 @if(!Survival.advice(run.tried()).isEmpty())
 <h3>What to change in the job file</h3>
 @for(var advice : Survival.advice(run.tried()))

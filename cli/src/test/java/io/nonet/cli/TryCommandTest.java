@@ -15,6 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code nonet try} must find wrong input before it launches a cluster. */
 class TryCommandTest {
@@ -34,10 +36,25 @@ class TryCommandTest {
         assertThat(terminal.said()).contains("killed-task, drained-client", "found 'earthquake'");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--request, /health, --request",
+        "--request, POST /a @none.json, none.json",
+        "--request-timeout, 0s, --request-timeout",
+        "--hold, 2h, --hold",
+        "--max-outage, soon, --max-outage",
+        "--parallel, 0, --parallel",
+        "--parallel, 9, --parallel",
+        "--check, ' ', --check"
+    })
+    void refusesAWrongValue(String option, String value, String named) {
+        assertThat(run("web.nomad", option, value)).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains(named);
+    }
+
     @Test
-    void refusesARequestWithoutAMethod() {
-        assertThat(run("web.nomad", "--request", "/health")).isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.said()).contains("--request: expected GET and a path");
+    void refusesSeveralClustersInPlaceOfARunningOne() {
+        assertThat(run("web.nomad", "--parallel", "2", "--cluster", "mine")).isEqualTo(ExitCode.USAGE);
     }
 
     @Test

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterReset {
     /** The slowest case: autopilot gives a removed server its vote back after it was healthy for 10 s, and may notice that 12 s late. */
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    static final Duration LIMIT = Duration.ofMinutes(1);
     /** The time that the readiness check gets even if the limit is used up. */
     private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
 

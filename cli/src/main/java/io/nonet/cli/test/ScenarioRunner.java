@@ -9,28 +9,12 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.command.Terminal;
-import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
-import io.nonet.observe.Observation;
-import io.nonet.observe.Observation.Check;
-import io.nonet.observe.Observation.Fault;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.Measurement;
-import io.nonet.observe.Observation.Phase;
-import io.nonet.observe.Observation.RunFinished;
-import io.nonet.observe.Observation.Step;
-import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
-import io.nonet.observe.TimedObservation;
-import io.nonet.observe.Verdict;
-import io.nonet.observe.VisibleText;
 import io.nonet.reports.RunIndex;
-import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.UnusableFolderException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +28,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
@@ -72,18 +54,14 @@ record ScenarioRunner(
         int repeat,
         Optional<String> cluster,
         Map<String, String> tags) {
-    /** The time that an interrupted test has to undo its changes to an existing cluster. */
-    private static final long UNDO_SECONDS = 30;
-    /** The same on a launched cluster. It is removed anyway, so the test only has to stop creating things first. */
-    private static final long STOP_SECONDS = 5;
-
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
     int run() {
         Terminal terminal = context.terminal();
         ScenarioOutcomes outcomes = execute();
         outcomes.lines().forEach(terminal::print);
         String names = scenarios.stream().map(ScenarioDescription::name).collect(joining(" "));
-        report("nonet scenario run " + names, outcomes).ifPresent(page -> terminal.print("report: " + page));
+        report(context, "nonet scenario run " + names, outcomes.folders())
+                .ifPresent(page -> terminal.print("report: " + page));
         return outcomes.exitCode();
     }
 
@@ -91,9 +69,8 @@ record ScenarioRunner(
      * Writes the reports of all runs. Returns the path of the only report, or of the index page if there are several. If they cannot be
      * written, prints a message and returns nothing: the results are valid without them.
      */
-    Optional<Path> report(String title, ScenarioOutcomes outcomes) {
+    static Optional<Path> report(CliContext context, String title, List<Path> folders) {
         try {
-            List<Path> folders = outcomes.folders();
             List<Path> files =
                     folders.stream().map(run -> run.resolve("run.json")).toList();
             Optional<Path> index =
@@ -113,47 +90,13 @@ record ScenarioRunner(
     /** Runs the scenarios. Returns their results once all launched clusters are removed. */
     ScenarioOutcomes execute() {
         ScenarioProgress progress = new ScenarioProgress(context.terminal(), context.clock());
-        Thread tests = Thread.currentThread();
-        CountDownLatch ended = new CountDownLatch(1);
-        try (InterruptHandler handler = new InterruptHandler(signal -> stop(progress, tests, ended))) {
+        return TestInterrupt.guard(context, cluster, progress.lines, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
                 runAll(session.getLauncher(), progress);
-            } finally {
-                ended.countDown();
-                handler.blockIfEnding();
             }
-        }
-        return progress.outcomes();
-    }
-
-    /**
-     * Interrupts the running test, which then undoes its changes, and heals an existing cluster. The JUnit extension removes the clusters
-     * that it launched, and resets others.
-     *
-     * <p>This is why tests run in this process. A separate process would get Ctrl-C from the terminal, too, but not a SIGTERM that is sent
-     * to this process only, and could outlive it.
-     */
-    private void stop(ScenarioProgress progress, Thread tests, CountDownLatch ended) {
-        Terminal terminal = context.terminal();
-        progress.silence();
-        terminal.say("\nnonet: interrupted; "
-                + cluster.map(name -> "resetting cluster " + name + " ...")
-                        .orElse("removing the launched clusters ..."));
-        tests.interrupt();
-        try {
-            long seconds = cluster.isPresent() ? UNDO_SECONDS : STOP_SECONDS;
-            if (!ended.await(seconds, TimeUnit.SECONDS) && cluster.isPresent()) {
-                terminal.say("nonet: the test did not end in time; not waiting for it any longer");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        try {
-            cluster.ifPresent(name -> FaultyCluster.find(context, name).chaos().healAll());
-        } catch (EnvironmentUnusableException e) {
-            terminal.say("nonet: " + e.getMessage());
-        }
+            return progress.outcomes();
+        });
     }
 
     private void runAll(Launcher launcher, ScenarioProgress progress) {
@@ -177,37 +120,23 @@ record ScenarioRunner(
         }
     }
 
-    /**
-     * Prints the progress of tests, which run one after the other: a line for each step, check, fault and measurement. A live terminal also
-     * shows the current step, which its result overwrites. Collects the results, and the run folders from the JUnit extension.
-     */
-    static final class ScenarioProgress implements TestExecutionListener, RunObserver, ObservationListener {
-        private static final String CLEAR_LINE = "\r\u001b[K";
-
-        private final Terminal terminal;
+    /** Prints the progress of tests, which run one after the other. Collects the results, and the run folders from the JUnit extension. */
+    static final class ScenarioProgress implements TestExecutionListener, RunObserver {
+        private final RunProgress lines;
         private final Clock clock;
         private final List<TestOutcome> outcomes = new ArrayList<>();
         private String scenario = "";
         private Instant started;
         private Optional<Path> folder = Optional.empty();
-        /** The line of the current step; empty if there is none. */
-        private String currentStep = "";
-
-        private volatile boolean silent;
 
         ScenarioProgress(Terminal terminal, Clock clock) {
-            this.terminal = terminal;
+            this.lines = new RunProgress(terminal);
             this.clock = clock;
             this.started = clock.instant();
         }
 
         private ScenarioOutcomes outcomes() {
             return new ScenarioOutcomes(List.copyOf(outcomes));
-        }
-
-        /** Prints nothing more: after an interrupt, what happens does not belong to the test. */
-        void silence() {
-            silent = true;
         }
 
         @Override
@@ -218,7 +147,7 @@ record ScenarioRunner(
             // Turns theLeaderIsKilled into "the leader is killed".
             String sentence = method.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
             say(test.getSimpleName() + ": " + sentence + " (seed " + seed + ")");
-            return this;
+            return lines;
         }
 
         @Override
@@ -242,67 +171,8 @@ record ScenarioRunner(
             }
         }
 
-        @Override
-        public synchronized void seen(TimedObservation<?> seen) {
-            Observation observation = seen.observation();
-            String time = String.format(Locale.ROOT, "%7.2f s  ", seen.nanos() / 1e9);
-            if (observation instanceof Step step && step.stage() == StepStage.STARTED) {
-                currentStep = VisibleText.ofLines(time + step.description() + " …");
-                if (!silent && terminal.live()) {
-                    terminal.draw(CLEAR_LINE + currentStep);
-                }
-            } else {
-                text(observation).ifPresent(text -> say(time + text, observation instanceof Step));
-            }
-        }
-
-        /** Prints a line between two steps. */
-        synchronized void say(String line) {
-            say(line, true);
-        }
-
-        private void say(String line, boolean endsStep) {
-            if (silent) {
-                return;
-            }
-            currentStep = endsStep ? "" : currentStep;
-            if (terminal.live()) {
-                terminal.draw(CLEAR_LINE + VisibleText.ofLines(line) + "\n" + currentStep);
-            } else {
-                terminal.say(line);
-            }
-        }
-
-        private static Optional<String> text(Observation observation) {
-            if (observation instanceof Step step) {
-                String took = step.duration().map(HumanText::seconds).orElse("");
-                return Optional.of(step.description() + "  "
-                        + step.error()
-                                .map(error -> "FAILED after " + took + ": " + error)
-                                .orElse(took));
-            }
-            if (observation instanceof Check check) {
-                return Optional.of(check.passed() ? "ok: " + check.name() : "check did not hold: " + check.name());
-            }
-            if (observation instanceof Fault fault) {
-                String stage = fault.stage().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-                return Optional.of("fault " + fault.kind() + " " + String.join(", ", fault.targets()) + ": " + stage);
-            }
-            if (observation instanceof Measurement measured) {
-                return Optional.of(
-                        String.format(Locale.ROOT, "%s: %.3f %s", measured.name(), measured.value(), measured.unit()));
-            }
-            if (observation instanceof JobTried tried) {
-                return Optional.of(
-                        tried.disturbance() + ", survived: " + Survival.word(tried) + " – " + tried.reason());
-            }
-            if (observation instanceof Phase phase) {
-                return Optional.of("[" + phase.name() + "]  " + HumanText.seconds(phase.duration()));
-            }
-            if (observation instanceof RunFinished finished && finished.verdict() != Verdict.PASSED) {
-                return Optional.of(finished.verdict() + ": " + finished.reason());
-            }
-            return Optional.empty();
+        private void say(String line) {
+            lines.say(line);
         }
 
         /** The exit code for a test's result. The same as in other commands, but an unknown exception means that the test failed. */

@@ -120,6 +120,10 @@ final class ScenarioSettings extends CommandOptions {
         return Optional.ofNullable(cluster).map(ClusterCommand::requireValid);
     }
 
+    Optional<Long> seed() {
+        return Optional.ofNullable(seed);
+    }
+
     void apply(Path workingDirectory, Optional<OwnJob> job, VersionOptions versions, Keep keep) {
         String repeat = "./nonet scenario run {scenario} --seed {seed}"
                 + cluster().map(name -> " --cluster " + name).orElse("")
@@ -129,8 +133,7 @@ final class ScenarioSettings extends CommandOptions {
         System.setProperty("nonet.repeat", repeat);
         // Testcontainers' Ryuk is not needed, since this command cleans up itself. Its image may not exist here.
         System.setProperty("nonet.ryuk", "false");
-        // ScenarioProgress prints failures already.
-        System.setProperty("org.slf4j.simpleLogger.log.io.nonet.junit.TestRun", "error");
+        logNoFailures();
         cluster().ifPresent(name -> System.setProperty("nonet.cluster", name));
         job.ifPresent(own -> {
             System.setProperty("nonet.repeat." + OWN_JOB, repeat + " --job " + HumanText.commandLine(own.words()));
@@ -144,6 +147,11 @@ final class ScenarioSettings extends CommandOptions {
         if (seed != null) {
             System.setProperty("nonet.seed", seed.toString());
         }
+    }
+
+    /** {@link RunProgress} prints them already. */
+    static void logNoFailures() {
+        System.setProperty("org.slf4j.simpleLogger.log.io.nonet.junit.TestRun", "error");
     }
 
     /**
@@ -185,9 +193,14 @@ final class ScenarioSettings extends CommandOptions {
         return own;
     }
 
+    /** The options for a job as words of a command line, without values that may be secret. */
+    List<String> jobOptions() {
+        return of(Path.of("")).words().stream().skip(1).toList();
+    }
+
     /** Checks that no option for a job is given, since there is no job file. */
     void requireNoJobOptions() {
-        of(Path.of("")).words().stream().skip(1).findFirst().ifPresent(option -> {
+        jobOptions().stream().findFirst().ifPresent(option -> {
             throw wrong(option + ": expected with --job FILE only");
         });
     }

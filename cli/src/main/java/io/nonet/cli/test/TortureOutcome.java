@@ -13,6 +13,7 @@ import io.nonet.chaos.workload.Load;
 import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.Words;
 import java.util.ArrayList;
@@ -35,9 +36,9 @@ record TortureOutcome(ScheduleResult result, Optional<WorkloadResult> workload, 
         NOT_READY("the cluster was not ready again in time", Verdict.FAILED),
         VIOLATION("clients saw a consistency violation", Verdict.FAILED),
         CHECK("the check failed", Verdict.FAILED),
-        VACUOUS("a fault had no effect, so the run proves nothing", Verdict.VACUOUS),
+        VACUOUS("a fault had no effect, so the run " + RunFinished.PROVES_NOTHING, Verdict.VACUOUS),
         NOT_INJECTED("a fault could not be injected, so the run proves less than planned", Verdict.INCONCLUSIVE),
-        TOO_FEW_REQUESTS("too few requests succeeded, so the run proves nothing", Verdict.VACUOUS),
+        TOO_FEW_REQUESTS("too few requests succeeded, so the run " + RunFinished.PROVES_NOTHING, Verdict.VACUOUS),
         UNKNOWN("it is undecided whether clients saw a consistency violation", Verdict.INCONCLUSIVE);
 
         final String words;

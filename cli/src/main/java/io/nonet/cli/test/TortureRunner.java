@@ -21,10 +21,7 @@ import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.test.TortureOutcome.Failure;
 import io.nonet.cli.test.TortureOutcome.WorkloadResult;
-import io.nonet.cli.use.AgentBinaries;
-import io.nonet.cli.use.TargetAgents;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.RunRecord;
 import io.nonet.observe.Observation.Check;
@@ -32,8 +29,6 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.Words;
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -245,26 +240,14 @@ final class TortureRunner implements AutoCloseable {
 
     /** Runs a shell command with this process's output and without input, connected to the cluster as by {@code nonet env}. */
     private int exitCode(String command) {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
-                .inheritIO()
-                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-        // Not earlier: a machine has other ports after a restart.
-        TargetAgents agents = TargetAgents.of(cluster, null);
-        shell.environment().putAll(agents.addresses().variables(cluster.topology(), cluster.directory()));
+        ProcessBuilder shell = new UserCheck(context, command)
+                .on(cluster)
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         try {
-            // Last: the user may have installed other versions.
-            AgentBinaries.folder(context, cluster, agents).ifPresent(programs -> shell.environment()
-                    .merge("PATH", programs.toString(), (path, last) -> path + File.pathSeparator + last));
-        } catch (EnvironmentUnusableException e) {
-            terminal.say("nonet: the check may not find consul and nomad. " + e.getMessage());
-        }
-        try {
-            Process process = shell.start();
+            Process process = UserCheck.start(shell);
             runningCheck = process;
             return process.waitFor();
-        } catch (IOException e) {
-            throw new EnvironmentUnusableException(
-                    "Cannot run the check: " + e.getMessage(), "Make sure that a POSIX shell, sh, is on PATH.", e);
         } catch (InterruptedException e) {
             stopCheck();
             Thread.currentThread().interrupt();
@@ -276,8 +259,7 @@ final class TortureRunner implements AutoCloseable {
     private void stopCheck() {
         Process process = runningCheck;
         if (process != null) {
-            process.descendants().forEach(ProcessHandle::destroy);
-            process.destroy();
+            UserCheck.stop(process);
         }
     }
 

@@ -1,32 +1,28 @@
 package io.nonet.cli.test;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.Table;
+import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.VersionOptions;
 import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
-import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
-import io.nonet.cli.test.ScenarioSettings.OwnJob;
+import io.nonet.cli.test.TrialRunner.Ended;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Keep;
 import io.nonet.junit.ScenarioDescription;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.observe.Observation.Step;
-import io.nonet.observe.RunFileReader;
-import io.nonet.observe.Verdict;
-import io.nonet.reports.html.Survival;
-import io.nonet.scenarios.nomad.JobDisturbance;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.scenarios.trial.Trial;
+import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.topology.Topology;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,26 +33,32 @@ import picocli.CommandLine.Parameters;
         name = "try",
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
-            "Runs a job file on a new cluster, which is removed afterwards. Disturbs the job in one way"
-                    + " after another while clients send requests to its services, and prints a table of what it"
-                    + " survived. For the rest it prints the lines to add to the file; run the command again to"
-                    + " verify them.",
-            "Exit codes: 0 survived, 1 not survived, 2 inconclusive, 3 unsupported environment."
+            "Runs job files on a new cluster, which is removed afterwards. Disturbs the jobs in one way"
+                    + " after another while clients send requests to their services. Prints what they survived, what"
+                    + " was asked and what nobody checked, and the lines to change; run the command again to verify them.",
+            "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
+                    + " environment."
         },
         footer = {
             "  ./nonet try web.nomad",
-            "  ./nonet try web.nomad --against drained-client,rolling-update",
-            "  ./nonet try web.nomad --against all --request 'GET /health'",
+            "  ./nonet try web.nomad api.nomad --against drained-client,rolling-update",
+            "  ./nonet try jobs/ --parallel 3 --request 'shop POST /orders item=7'",
+            "  ./nonet try db.nomad --max-outage 60s --check ./write-then-read.sh",
             "  ./nonet try web.nomad --cluster nonet --json | jq .disturbances"
         })
 public final class TryCommand extends CliCommand {
     private static final String SCENARIO = "survival";
+    /** Each has nine containers. */
+    private static final int MOST_CLUSTERS = 8;
+    /** Random seeds are below this limit, so that they are easy to type. */
+    private static final int SEED_LIMIT = 1_000_000;
 
     @Parameters(
             paramLabel = "FILE",
-            description = "The job file, of type service or system: HCL as for nomad job run, or JSON as nomad job run"
-                    + " -output prints it.")
-    private Path file = Path.of("");
+            arity = "1..*",
+            description = "A job file, of type service or system: HCL as for nomad job run, or JSON as nomad job run"
+                    + " -output prints it. Several files, or a folder with some, run together.")
+    private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--against",
@@ -68,16 +70,49 @@ public final class TryCommand extends CliCommand {
 
     @Option(
             names = "--request",
-            paramLabel = "'GET /PATH'",
+            paramLabel = "REQUEST",
             description =
-                    "The request that clients send to the job's first service, or to --service. Default: the request of its HTTP check.")
-    private @Nullable String request;
+                    "'[SERVICE] METHOD /PATH [BODY]': what clients send to a service instead of the request of its"
+                            + " check. Without SERVICE it is for --service, or the first service. @FILE as BODY reads a file."
+                            + " Repeatable.")
+    private List<String> requests = new ArrayList<>();
+
+    @Option(
+            names = "--request-timeout",
+            paramLabel = "TIME",
+            description = "How long a client waits for an answer. Default: 3s.")
+    private @Nullable Duration requestTimeout;
 
     @Option(
             names = "--service",
             paramLabel = "NAME",
-            description = "The only service that gets requests. Default: each one with an HTTP check, up to four.")
+            description = "The service that disturbances aim at, and the only one that gets the request of its check."
+                    + " Default: all.")
     private @Nullable String service;
+
+    @Option(
+            names = "--check",
+            paramLabel = "COMMAND",
+            description = "A shell command that exits with 0 if the job works. It runs before, during and after each"
+                    + " disturbance, with consul, nomad and these variables: NONET_DISTURBANCE, NONET_PHASE (before,"
+                    + " during, after), and for each service an address, such as NONET_SERVICE_WEB=127.0.0.1:41234.")
+    private @Nullable String check;
+
+    @Option(
+            names = "--max-outage",
+            paramLabel = "TIME",
+            description = "How long a service or a single instance may be down, such as 60s. Default: 5s after a"
+                    + " crash, else not at all.")
+    private @Nullable Duration maxOutage;
+
+    @Option(names = "--hold", paramLabel = "TIME", description = "Keep each fault this much longer, such as 60s.")
+    private @Nullable Duration hold;
+
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "Share the disturbances among N new clusters. Default: 1.")
+    private int parallel = 1;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")
     private boolean json;
@@ -90,154 +125,105 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        JobDisturbance.chosen(against);
-        if (request != null && !request.matches("GET\\s+/\\S*")) {
-            throw wrong("--request: expected GET and a path, such as 'GET /health', found '" + request + "'");
+        List<Disturbance> disturbances = Disturbance.chosen(against);
+        long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
+        Trial trial = trial().against(disturbances).seed(seed);
+        Topology topology = topology();
+        ScenarioSettings.logNoFailures();
+        int clusters = Math.min(parallel, disturbances.size());
+        Ended ended =
+                new TrialRunner(context, topology, settings.cluster(), clusters, seed, repeatCommand(seed)).run(trial);
+        String job = files.get(0).toString();
+        Optional<Path> page = ScenarioRunner.report(context, "nonet try " + job, ended.folders())
+                .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
+                        .filter(Files::exists)
+                        .orElse(index));
+        warn(ended.result().warnings());
+        if (json) {
+            terminal.print(TryOutput.json(job, ended.result(), page).toPrettyString());
+        } else if (ended.exitCode() != ExitCode.USAGE) {
+            TryOutput.lines(ended.result(), context.workingDirectory()).forEach(terminal::print);
+            page.ifPresent(path -> terminal.print("report: " + path));
         }
-        OwnJob job = settings.read(context.workingDirectory().resolve(file));
+        if (ended.exitCode() == ExitCode.USAGE) {
+            terminal.say("nonet: " + ended.result().reason());
+        }
+        return ended.exitCode();
+    }
+
+    /** Reads all files, to find errors before a cluster is launched. */
+    private Trial trial() {
+        List<ServiceRequest> parsed = requests.stream().map(this::request).toList();
+        Trial trial = Trial.of(JobPaths.expand(context.workingDirectory(), files).stream()
+                .map(file -> JobSettings.read(settings.of(file).properties()).orElseThrow())
+                .toList());
+        parsed.forEach(trial::request);
+        Optional.ofNullable(service).ifPresent(trial::service);
+        Optional.ofNullable(requestTimeout).ifPresent(trial::requestTimeout);
+        Optional.ofNullable(maxOutage).ifPresent(trial::maxOutage);
+        Optional.ofNullable(hold).ifPresent(trial::hold);
+        if (check != null && check.isBlank()) {
+            throw wrong("--check: expected a command, found none");
+        }
+        Optional.ofNullable(check).ifPresent(command -> trial.check(new UserCheck(context, command)));
+        return trial;
+    }
+
+    private ServiceRequest request(String text) {
+        ServiceRequest request = ServiceRequest.parse(text);
+        if (!request.body().startsWith("@")) {
+            return request;
+        }
+        String body =
+                InputFile.text(context.workingDirectory().resolve(request.body().substring(1)));
+        return new ServiceRequest(request.service(), request.method(), request.path(), body);
+    }
+
+    /** The clusters to launch, once their images are built; or what the running one must have, once that is checked. */
+    private Topology topology() {
+        if (parallel < 1 || parallel > MOST_CLUSTERS) {
+            throw wrong("--parallel: expected a number from 1 to " + MOST_CLUSTERS + ", found " + parallel);
+        }
         ScenarioDescription scenario = ShippedScenarios.find().named(SCENARIO).orElseThrow();
         Optional<String> cluster = settings.cluster();
         if (cluster.isEmpty()) {
-            context.buildNonDefaultImages(versions.applyTo(scenario.topology()));
-        } else if (versions.areGiven()) {
+            Topology topology = versions.applyTo(scenario.topology());
+            context.buildNonDefaultImages(topology);
+            return topology;
+        }
+        if (versions.areGiven()) {
             throw wrong("--consul, --nomad: expected without --cluster, since that cluster has its versions");
-        } else {
-            Cluster running = context.open(cluster.get());
-            scenario.requireFit(running.topology());
-            FaultyCluster.requireNoFaults(running);
         }
-        settings.apply(context.workingDirectory(), Optional.of(job), versions, Keep.ON_FAILURE);
-        applyOptions(job, cluster);
-
-        ScenarioRunner runner = new ScenarioRunner(context, List.of(scenario), 1, cluster, Map.of());
-        ScenarioOutcomes outcomes = runner.execute();
-        List<JobTried> tried = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
-        outcomes.folders()
-                .forEach(folder -> RunFileReader.read(folder.resolve("run.json"), seen -> {
-                    if (seen.observation() instanceof JobTried one) {
-                        tried.add(one);
-                    } else if (seen.observation() instanceof Step step && step.isWarning()) {
-                        warnings.add(step.description());
-                    }
-                }));
-        Optional<Path> page = runner.report("nonet try " + file, outcomes);
-        if (json) {
-            terminal.print(json(file.toString(), tried, warnings, page).toPrettyString());
-        } else {
-            lines(file.toString(), tried).forEach(terminal::print);
-            page.ifPresent(path -> terminal.print("report: " + path));
+        if (parallel > 1) {
+            throw wrong("--parallel: expected without --cluster, since it launches its clusters");
         }
-        warn(warnings);
-        return outcomes.exitCode();
+        Cluster running = context.open(cluster.get());
+        scenario.requireFit(running.topology());
+        FaultyCluster.requireNoFaults(running);
+        return scenario.topology();
     }
 
-    /** Sets the system properties from which the scenario reads these options, and the command line that repeats the run. */
-    private void applyOptions(OwnJob job, Optional<String> cluster) {
+    /** The command line for the run file. An ellipsis replaces values that may be secret. */
+    private String repeatCommand(long seed) {
         List<String> words = new ArrayList<>();
-        System.setProperty("nonet.job.against", against);
-        if (!against.isEmpty()) {
-            words.addAll(List.of("--against", against));
-        }
-        if (request != null) {
-            System.setProperty("nonet.job.request", request);
-            words.addAll(List.of("--request", request));
-        }
-        if (service != null) {
-            System.setProperty("nonet.job.service", service);
-            words.addAll(List.of("--service", service));
-        }
-        cluster.ifPresent(name -> words.addAll(List.of("--cluster", name)));
+        files.forEach(file -> words.add(context.workingDirectory().resolve(file).toString()));
+        words.addAll(settings.jobOptions());
+        BiConsumer<String, Object> add = (option, value) -> words.addAll(List.of(option, value.toString()));
+        add.accept("--seed", seed);
+        Optional.of(against).filter(list -> !list.isEmpty()).ifPresent(list -> add.accept("--against", list));
+        requests.forEach(request -> add.accept("--request", ServiceRequest.parse(request)));
+        Optional.ofNullable(requestTimeout).ifPresent(time -> add.accept("--request-timeout", word(time)));
+        Optional.ofNullable(service).ifPresent(name -> add.accept("--service", name));
+        Optional.ofNullable(check).ifPresent(command -> add.accept("--check", "…"));
+        Optional.ofNullable(maxOutage).ifPresent(time -> add.accept("--max-outage", word(time)));
+        Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
+        Optional.of(parallel).filter(number -> number > 1).ifPresent(number -> add.accept("--parallel", number));
+        settings.cluster().ifPresent(name -> add.accept("--cluster", name));
         words.addAll(versions.words());
-        String options = words.isEmpty() ? "" : " " + HumanText.commandLine(words);
-        // The scenario replaces {seed}.
-        String repeat = "./nonet try " + HumanText.commandLine(job.words()) + " --seed {seed}" + options;
-        System.setProperty("nonet.repeat." + SCENARIO, repeat);
+        return "./nonet try " + HumanText.commandLine(words);
     }
 
-    /** A table of all disturbances, the reasons why the job did not survive some, and what to change in the job file. */
-    static List<String> lines(String file, List<JobTried> tried) {
-        if (tried.isEmpty()) {
-            return List.of();
-        }
-        Table table =
-                new Table("DISTURBANCE", "SURVIVED", "REQUESTS FAILED", "NO ANSWER FOR", "BACK AFTER", "LEFT OVER");
-        tried.forEach(one -> table.row(
-                one.disturbance(),
-                Survival.word(one),
-                Survival.requests(one),
-                Survival.seconds(one.longestSilence()),
-                Survival.seconds(one.backAfter()),
-                one.leftOver().isEmpty() ? "–" : Integer.toString(one.leftOver().size())));
-        List<String> lines = new ArrayList<>(table.lines());
-        tried.stream().filter(one -> !Survival.survived(one)).forEach(one -> {
-            lines.add("");
-            lines.add(one.disturbance() + ", " + (one.verdict() == Verdict.FAILED ? "not survived" : Survival.word(one))
-                    + ":");
-            one.reason().lines().forEach(line -> lines.addAll(wrap(line)));
-        });
-        List<Advice> advice = Survival.advice(tried);
-        if (!advice.isEmpty()) {
-            lines.add("");
-            lines.add("Change in " + file + ", then try again:");
-            advice.forEach(change -> {
-                lines.add("");
-                lines.addAll(wrap(change.stanza() + ": " + change.why()));
-                change.lines().lines().forEach(line -> lines.add("    " + line));
-            });
-            lines.add("");
-        }
-        return lines;
-    }
-
-    /** Wraps a text to the width of a table, and indents it by two spaces. */
-    private static List<String> wrap(String text) {
-        return Table.wrap(text.strip().replaceAll("\\s+", " "), Table.WIDTH - 2).stream()
-                .map(line -> "  " + line)
-                .toList();
-    }
-
-    /**
-     * The result as JSON.
-     *
-     * <pre>{@code
-     * {"job": "web.nomad", "disturbances": [{"disturbance": "drained-client", "survived": true, false or null (unknown),
-     *  "reason": "…", "requests": 812 or null, "failedRequests": 4 or null, "longestSilenceSeconds": 0.1 or null,
-     *  "backAfterSeconds": 1.2 or null, "leftOver": ["…"], "advice": [{"stanza": "…", "why": "…", "lines": "…"}]}],
-     *  "warnings": ["…"], "report": "…/report.html"}
-     * }</pre>
-     */
-    static ObjectNode json(String file, List<JobTried> tried, List<String> warnings, Optional<Path> page) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("job", file);
-        ArrayNode disturbances = json.putArray("disturbances");
-        for (JobTried one : tried) {
-            ObjectNode row = disturbances.addObject().put("disturbance", one.disturbance());
-            row.put("survived", survived(one)).put("reason", one.reason());
-            row.put("requests", one.requests().orElse(null));
-            row.put("failedRequests", one.failedRequests().orElse(null));
-            row.put("longestSilenceSeconds", seconds(one.longestSilence()));
-            row.put("backAfterSeconds", seconds(one.backAfter()));
-            one.leftOver().forEach(row.putArray("leftOver")::add);
-            ArrayNode advice = row.putArray("advice");
-            one.advice().forEach(change -> advice.addObject()
-                    .put("stanza", change.stanza())
-                    .put("why", change.why())
-                    .put("lines", change.lines()));
-        }
-        warnings.forEach(json.putArray("warnings")::add);
-        page.ifPresent(path -> json.put("report", path.toString()));
-        return json;
-    }
-
-    private static @Nullable Boolean survived(JobTried one) {
-        return switch (one.verdict()) {
-            case PASSED -> true;
-            case FAILED -> false;
-            default -> null;
-        };
-    }
-
-    private static @Nullable Double seconds(Optional<Duration> time) {
-        return time.map(known -> known.toMillis() / 1e3).orElse(null);
+    private static String word(Duration time) {
+        return time.toMillis() % 1000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 }

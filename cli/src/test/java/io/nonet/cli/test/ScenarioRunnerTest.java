@@ -63,7 +63,8 @@ class ScenarioRunnerTest {
         Files.writeString(run.resolve("run.json"), "not a run");
         ScenarioOutcomes outcomes = new ScenarioOutcomes(
                 List.of(new TestOutcome("some-name", "test", Duration.ZERO, ExitCode.FAILED, Optional.of(run))));
-        assertThat(runner().report("a title", outcomes)).contains(folder.resolve("runs/index.html"));
+        assertThat(ScenarioRunner.report(runner().context(), "a title", outcomes.folders()))
+                .contains(folder.resolve("runs/index.html"));
         assertThat(folder.resolve("runs/index.html")).content().contains("some-test");
     }
 

@@ -6,18 +6,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.ReleasedJson;
+import io.nonet.cluster.RunRecord;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
+import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.topology.Topology;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class TryOutputTest {
     private static final Advice ADVICE =
@@ -34,8 +44,7 @@ class TryOutputTest {
             }
         });
 
-        ObjectNode now =
-                TryCommand.json("web.nomad", tried, List.of(), Optional.of(Path.of("runs/latest/report.html")));
+        ObjectNode now = TryOutput.json("web.nomad", result(tried), Optional.of(Path.of("runs/latest/report.html")));
 
         ObjectNode released = (ObjectNode)
                 new ObjectMapper().readTree(samples.resolve("result.json").toFile());
@@ -45,21 +54,18 @@ class TryOutputTest {
 
     @Test
     void resultTableFitsATerminal() {
-        List<String> lines = TryCommand.lines(
-                "web.nomad",
-                List.of(
+        List<String> lines = TryOutput.lines(
+                result(List.of(
                         tried("isolated-consul-leader", Verdict.PASSED, 0, List.of()),
                         tried("drained-client", Verdict.FAILED, 123_456, List.of(ADVICE)),
                         tried("rolling-update", Verdict.FAILED, 1, List.of(ADVICE)),
-                        tried("full-disk", Verdict.UNSUPPORTED, 0, List.of())));
+                        tried("full-disk", Verdict.UNSUPPORTED, 0, List.of()))),
+                Path.of("/jobs"));
         assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(lines.get(1)).matches("isolated-consul-leader +yes +0 of 123456 +0.3 s +61.2 s +–");
         assertThat(lines.get(2)).matches("drained-client +no +123456 of 123456 .*");
         assertThat(lines)
-                .contains(
-                        "full-disk, " + Survival.word(tried("", Verdict.UNSUPPORTED, 0, List.of())) + ":",
-                        "  because",
-                        "    group \"g\" {");
+                .contains("full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":", "  because", "    group \"g\" {");
         assertThat(lines)
                 .filteredOn(line -> line.startsWith("  shutdown_delay: "))
                 .hasSize(1);
@@ -67,18 +73,88 @@ class TryOutputTest {
 
     @Test
     void jsonHasNullForUnknownResults() {
-        JsonNode rows = TryCommand.json(
+        JsonNode rows = TryOutput.json(
                         "web.nomad",
-                        List.of(
+                        result(List.of(
                                 tried("killed-task", Verdict.PASSED, 2, List.of()),
                                 tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE)),
-                                tried("lost-client", Verdict.VACUOUS, 2, List.of())),
-                        List.of(),
+                                tried("lost-client", Verdict.VACUOUS, 2, List.of()))),
                         Optional.empty())
                 .path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").toString()).containsExactly("true", "false", "null");
         assertThat(rows.get(1).path("backAfterSeconds").asDouble()).isEqualTo(61.23);
         assertThat(rows.get(1).path("advice").get(0).path("lines").asText()).isEqualTo(ADVICE.lines());
+    }
+
+    @Test
+    void hasARowForEachJobOnlyWhereTheyDiffer() {
+        TrialResult result = result(List.of(
+                ofJob("killed-task", "web", Verdict.PASSED),
+                ofJob("killed-task", "db", Verdict.PASSED),
+                ofJob("lost-client", "web", Verdict.PASSED),
+                ofJob("lost-client", "db", Verdict.FAILED)));
+
+        assertThat(TryOutput.lines(result, Path.of("/jobs")).subList(1, 4))
+                .map(line -> line.replaceAll(" +", " "))
+                .satisfiesExactly(
+                        row -> assertThat(row).startsWith("killed-task all yes 2 of 20"),
+                        row -> assertThat(row).startsWith("lost-client web yes 1 of 10"),
+                        row -> assertThat(row).startsWith("lost-client db no 1 of 10"));
+        JsonNode rows = TryOutput.json("jobs", result, Optional.empty()).path("disturbances");
+        assertThat(rows).extracting(row -> row.path("survived").asText()).containsExactly("true", "false");
+        assertThat(rows.get(1).path("jobs"))
+                .extracting(job -> job.path("survived").asText())
+                .containsExactly("true", "false");
+    }
+
+    @Test
+    void textJsonAndPageSayWhatWasNotChecked(@TempDir Path folder) throws IOException {
+        JobTried tried = ofJob("killed-task", "worker", Verdict.INCONCLUSIVE);
+        TrialResult result = new TrialResult(Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of());
+        RunRecord record = RunRecord.start(
+                folder,
+                "try",
+                Optional.empty(),
+                Optional.empty(),
+                Topology.nineNodes(),
+                Map.of(),
+                "",
+                Clock.systemUTC());
+        record.timeline().record(tried);
+        record.finish(result.verdict(), result.reason());
+        RunIndex.writeReports(folder, "try", List.of(record.folder().runFile()));
+
+        assertThat(List.of(
+                        String.join("\n", TryOutput.lines(result, folder)),
+                        TryOutput.json("worker.nomad", result, Optional.empty()).toString(),
+                        Files.readString(record.folder().path().resolve("report.html"))))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("not checked", "use --check", "a question", "its work", "two copies"));
+    }
+
+    /** An inconclusive result is one that was not checked. */
+    private static JobTried ofJob(String disturbance, String job, Verdict verdict) {
+        List<Finding> notes = verdict == Verdict.INCONCLUSIVE
+                ? List.of(
+                        new Finding(Finding.NOT_CHECKED, Finding.NOTE, "because", Optional.empty()),
+                        new Finding("two-at-once", Finding.NOTE, "two copies", Optional.empty()))
+                : List.of();
+        return new JobTried(
+                disturbance,
+                verdict,
+                "because",
+                Optional.of(10),
+                Optional.of(1),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(new Details(
+                        job, job + ".nomad", List.of("a question"), List.of("its work"), notes, List.of())));
+    }
+
+    private static TrialResult result(List<JobTried> tried) {
+        return new TrialResult(Verdict.FAILED, "because", tried, List.of());
     }
 
     private static JobTried tried(String disturbance, Verdict verdict, int failed, List<Advice> advice) {

@@ -1,7 +1,9 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import java.util.Map;
+import java.util.Set;
 
 /** The services and checks registered with one agent, which copies them to the catalog within moments. */
 public final class AgentServices {
@@ -36,6 +38,12 @@ public final class AgentServices {
      */
     public void deregisterCheck(String checkId) {
         api.put("/v1/agent/check/deregister/{check}", checkId).send();
+    }
+
+    /** The ids of the services that this agent has, whatever the servers know of them. */
+    public Set<String> ids() {
+        return Set.copyOf(
+                api.get("/v1/agent/services").send().mapOf(ObjectNode.class).keySet());
     }
 
     /** The checks of this agent with their last results, by check id. */

@@ -3,8 +3,10 @@ package io.nonet.client.nomad;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Nomad's allocations. Ids are full UUIDs. */
@@ -23,6 +25,17 @@ public final class Allocations {
 
     public Optional<Allocation> read(String id) {
         return api.get("/v1/allocation/{allocation}", id).find(Allocation.class);
+    }
+
+    /** The ports that an allocation has on its node, by their labels; empty if there is no such allocation. */
+    public Map<String, Integer> ports(String id) {
+        Map<String, Integer> ports = new HashMap<>();
+        api.get("/v1/allocation/{allocation}", id).find(ObjectNode.class).ifPresent(allocation -> allocation
+                .path("AllocatedResources")
+                .findParents("Label")
+                .forEach(port -> ports.put(
+                        port.path("Label").asText(), port.path("Value").asInt())));
+        return Map.copyOf(ports);
     }
 
     /** Stops an allocation, which Nomad then reschedules; returns the id of the evaluation. */

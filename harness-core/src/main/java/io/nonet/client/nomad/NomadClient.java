@@ -96,6 +96,10 @@ public final class NomadClient {
         return new Variables(api);
     }
 
+    public Services services() {
+        return new Services(api);
+    }
+
     public Events events() {
         return new Events(api);
     }

@@ -2,17 +2,29 @@ package io.nonet.reports.html;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.model.Words;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Text for the table of how a job survived disturbances. */
 public final class Survival {
+    /** The result of a job that came back, but of which nothing was asked. */
+    public static final String UNCHECKED = "came back, not checked";
+
+    private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
 
     private Survival() {}
@@ -21,20 +33,151 @@ public final class Survival {
         return tried.verdict() == Verdict.PASSED;
     }
 
-    /** {@code yes}, {@code no} or {@code not shown}. */
+    /** {@code yes}, {@code no}, {@code not checked} or {@code not shown}. */
     public static String word(JobTried tried) {
         return switch (tried.verdict()) {
             case PASSED -> "yes";
             case FAILED -> "no";
-            default -> "not shown";
+            default -> tried.cameBackUnchecked() ? "not checked" : "not shown";
         };
+    }
+
+    /** {@code survived}, {@code not survived}, {@code came back, not checked}, {@code inconclusive} or {@code unsupported}. */
+    public static String result(JobTried tried) {
+        return tried.cameBackUnchecked() ? UNCHECKED : result(tried.verdict());
+    }
+
+    public static String result(Verdict verdict) {
+        return switch (verdict) {
+            case PASSED -> "survived";
+            case FAILED -> "not survived";
+            case INCONCLUSIVE, VACUOUS -> "inconclusive";
+            case UNSUPPORTED -> "unsupported";
+        };
+    }
+
+    /** The job's id; {@code all} for several {@linkplain #together together}, and in runs of earlier releases. */
+    public static String job(JobTried tried) {
+        return tried.details().map(Details::job).orElse(ALL_JOBS);
+    }
+
+    public static boolean hasSeveralJobs(List<JobTried> tried) {
+        return tried.stream().map(Survival::job).distinct().count() > 1;
+    }
+
+    /** The results of all jobs for each disturbance. */
+    public static Collection<List<JobTried>> byDisturbance(List<JobTried> tried) {
+        return tried.stream()
+                .collect(Collectors.groupingBy(JobTried::disturbance, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** The rows of the table: one for each disturbance, or one for each job where their results differ. */
+    public static List<JobTried> rows(List<JobTried> tried) {
+        return byDisturbance(tried).stream()
+                .flatMap(jobs -> jobs.stream().map(Survival::word).distinct().count() == 1 && hasSeveralJobs(jobs)
+                        ? Stream.of(together(jobs))
+                        : jobs.stream())
+                .toList();
+    }
+
+    /** One result for all jobs in a disturbance. It has the worst verdict; a job that was not checked counts only if no other was. */
+    public static JobTried together(List<JobTried> jobs) {
+        if (jobs.size() == 1) {
+            return jobs.get(0);
+        }
+        JobTried worst = Collections.min(
+                jobs,
+                Comparator.comparing((JobTried one) -> one.verdict() != Verdict.FAILED)
+                        .thenComparing(JobTried::cameBackUnchecked)
+                        .thenComparing(Survival::survived));
+        List<JobTried> alike =
+                jobs.stream().filter(one -> word(one).equals(word(worst))).toList();
+        boolean oneReason = alike.size() == jobs.size()
+                && alike.stream().map(JobTried::reason).distinct().count() == 1;
+        Function<Function<JobTried, Optional<Integer>>, Optional<Integer>> sum =
+                field -> jobs.stream().flatMap(one -> field.apply(one).stream()).reduce(Integer::sum);
+        Function<Function<JobTried, Optional<Duration>>, Optional<Duration>> longest =
+                field -> jobs.stream().flatMap(one -> field.apply(one).stream()).max(Comparator.naturalOrder());
+        return new JobTried(
+                worst.disturbance(),
+                worst.verdict(),
+                oneReason || survived(worst)
+                        ? worst.reason()
+                        : alike.stream()
+                                .map(one -> "job " + job(one) + ": " + one.reason())
+                                .collect(Collectors.joining("\n")),
+                sum.apply(JobTried::requests),
+                sum.apply(JobTried::failedRequests),
+                longest.apply(JobTried::longestSilence),
+                longest.apply(JobTried::backAfter).filter(any -> jobs.stream()
+                        .allMatch(one -> one.backAfter().isPresent())),
+                jobs.stream().flatMap(one -> one.leftOver().stream()).toList(),
+                advice(jobs),
+                Optional.of(new Details(
+                        ALL_JOBS,
+                        "",
+                        asked(jobs),
+                        notChecked(jobs),
+                        all(jobs, Details::findings).stream()
+                                .filter(finding -> worst.cameBackUnchecked()
+                                        || !finding.id().equals(Finding.NOT_CHECKED))
+                                .toList(),
+                        all(jobs, Details::singles))));
+    }
+
+    /** How the single instances fared, and the notes that the reason does not have. */
+    public static List<String> remarks(JobTried tried) {
+        return Stream.concat(
+                        all(List.of(tried), Details::singles).stream()
+                                .filter(single -> !single.downFor().isZero()
+                                        || !single.cameBack()
+                                        || single.withData().isPresent())
+                                .map(Survival::sentence),
+                        tried.findings().stream()
+                                .filter(finding -> finding.kind().equals(Finding.NOTE))
+                                .map(Finding::text)
+                                .filter(text -> !tried.reason().contains(text)))
+                .toList();
+    }
+
+    private static String sentence(Single single) {
+        String data = single.withData()
+                .map(kept -> kept ? " with its data" : " without its data")
+                .orElse("");
+        return "Group " + single.group() + " has a single instance. It "
+                + (single.downFor().isZero()
+                        ? "was never seen down, and " + (single.cameBack() ? "runs" + data : "is not healthy")
+                        : "was down for " + Words.seconds(single.downFor().toNanos()) + ", and "
+                                + (single.cameBack() ? "came back" + data : "did not come back"))
+                + ".";
+    }
+
+    /** Each request and check that the results rest on. */
+    public static List<String> asked(List<JobTried> tried) {
+        return all(tried, Details::asked);
+    }
+
+    public static List<String> notChecked(List<JobTried> tried) {
+        return all(tried, Details::notChecked);
+    }
+
+    private static <T> List<T> all(List<JobTried> tried, Function<Details, List<T>> part) {
+        return tried.stream()
+                .flatMap(one -> one.details().stream())
+                .flatMap(details -> part.apply(details).stream())
+                .distinct()
+                .toList();
     }
 
     /** Such as {@code 4 of 812}, or {@code none sent}; a dash if the disturbance had no effect. */
     public static String requests(JobTried tried) {
         return tried.requests()
                 .map(all -> tried.failedRequests().orElse(0) + " of " + all)
-                .orElse(survived(tried) || tried.verdict() == Verdict.FAILED ? "none sent" : NONE);
+                .orElse(
+                        survived(tried) || tried.verdict() == Verdict.FAILED || tried.cameBackUnchecked()
+                                ? "none sent"
+                                : NONE);
     }
 
     /** Such as {@code 1.3 s}; a dash if it is not known. */

@@ -9,6 +9,7 @@ import io.nonet.docker.SideContainer;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Nginx;
 import io.nonet.scenarios.workload.RunningJob;

@@ -12,6 +12,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.Instances;
 import io.nonet.scenarios.workload.LongRequests;
 import io.nonet.scenarios.workload.LongRequests.Ended;

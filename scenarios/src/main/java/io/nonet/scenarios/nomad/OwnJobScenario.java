@@ -11,6 +11,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -22,6 +23,7 @@ import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.scenarios.workload.internal.JobParts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +69,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         }
         RunningJob job = step("run job " + planned.spec().id() + " and wait until it is healthy", () -> {
             RunningJob started = RunningJob.run(cluster, planned.spec());
-            JobTrial.awaitStarted(started, planned.count(), watch(started)::look);
+            JobWaits.awaitStarted(started, planned.count(), watch(started)::look);
             return started;
         });
         List<ServicePage> pages = planned.pages(Optional.empty(), Optional.empty());
@@ -139,7 +141,8 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                 if (page.instances() == 1) {
                     workload.someMayHaveFailed(prefix, page.service() + " has only one instance", clients);
                 } else {
-                    boolean delays = JobAdvice.delaysShutdown(planned.groupsOf(page.service()));
+                    boolean delays = JobParts.groups(planned.groupsOf(page.service())).stream()
+                            .anyMatch(JobParts::delaysShutdown);
                     workload.noneFailed(prefix, clients, delays ? "" : SHUTDOWN_DELAY);
                 }
             });
@@ -161,9 +164,9 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         step("kill " + victim.description(), victim::kill);
         step(
                 "wait until the task or its replacement runs",
-                await("the task, or its replacement", JobTrial.RECOVERY_TIMEOUT),
+                await("the task, or its replacement", JobWaits.RECOVERY_TIMEOUT),
                 () -> assertThat(isRestartedOrReplaced(victim)).isTrue());
-        check("the job is healthy again and stays so", () -> JobTrial.awaitStarted(job, count, () -> {}));
+        check("the job is healthy again and stays so", () -> JobWaits.awaitStarted(job, count, () -> {}));
     }
 
     /** Whether the task was started again, or Nomad replaces its allocation. */
@@ -187,7 +190,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         drain.begin();
         drain.awaitComplete();
         drain.end();
-        Duration limit = JobTrial.startLimit(job.spec());
-        check("the job is healthy again", () -> JobTrial.awaitHealthy(job, count, limit, Duration.ZERO, () -> {}));
+        Duration limit = JobWaits.startLimit(job.spec());
+        check("the job is healthy again", () -> JobWaits.awaitHealthy(job, count, limit, Duration.ZERO, () -> {}));
     }
 }

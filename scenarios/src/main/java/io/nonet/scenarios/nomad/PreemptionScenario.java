@@ -19,6 +19,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.WorkloadStory;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.AllocationCheck;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

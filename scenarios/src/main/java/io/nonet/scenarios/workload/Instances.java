@@ -58,6 +58,12 @@ public final class Instances implements AutoCloseable {
         return new Instances(consul, service, ServiceInstance::isPassing, timeline);
     }
 
+    /** Follows the instances that pass a test of your own. Returns after the first answer. */
+    public static Instances follow(
+            ConsulClient consul, String service, Predicate<ServiceInstance> passes, Timeline timeline) {
+        return new Instances(consul, service, passes, timeline);
+    }
+
     /** Follows the instances that are healthy by {@linkplain AgentsView their nodes' agents}. Returns after the first answer. */
     public static Instances followAtAgents(Cluster cluster, String service) {
         return new Instances(cluster.consul(), service, new AgentsView(cluster)::passes, cluster.timeline());

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -20,6 +20,7 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.DeploymentChanged;
 import io.nonet.observe.Observation.NodeRegistered;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

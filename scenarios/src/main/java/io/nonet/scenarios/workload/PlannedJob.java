@@ -1,6 +1,6 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.JobParts.text;
+import static io.nonet.scenarios.workload.internal.JobParts.text;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,13 +9,16 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
-import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.Placement;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -201,7 +204,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
             throw new JobFileException(file.name() + ": Nomad cannot place all allocations of job " + spec.id() + ":"
                     + plan.failedGroups().entrySet().stream()
                             .map(group ->
-                                    "\n  - group " + group.getKey() + ": " + placementError(spec, group.getValue()))
+                                    "\n  - group " + group.getKey() + ": " + Placement.error(spec, group.getValue()))
                             .collect(Collectors.joining()));
         }
         Map<String, Integer> counts = new HashMap<>();
@@ -210,21 +213,6 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
             counts.put(name, (int) plan.updates(name).place());
         }
         return counts;
-    }
-
-    /** Names constraints and resources as Nomad does. */
-    static String placementError(JobSpec spec, PlacementFailure failure) {
-        List<String> parts = new ArrayList<>();
-        failure.constraintFiltered()
-                .forEach((constraint, nodes) -> parts.add(nodes + " client(s) filtered by constraint " + constraint));
-        failure.dimensionExhausted()
-                .forEach((resource, nodes) -> parts.add(nodes + " client(s) with too little free " + resource));
-        if (!parts.isEmpty()) {
-            return String.join("; ", parts);
-        }
-        return failure.nodesEvaluated() == 0
-                ? "no ready client in its datacenters " + spec.json().path("Datacenters")
-                : "none of " + failure.nodesEvaluated() + " clients is suitable";
     }
 
     /** @throws JobFileException if the clients have too few processors for this number of allocations */
@@ -295,14 +283,23 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         if (without.isEmpty()) {
             return Optional.empty();
         }
-        String error = pull(cluster.machine(without.get(0)), image.name());
+        String error = new Story(cluster.timeline())
+                .await(
+                        "wait until a client has pulled " + image.name(),
+                        PULL_TIMEOUT,
+                        () -> pull(cluster.machine(without.get(0)), image.name()));
         if (error.isEmpty()) {
             return Optional.empty();
         }
         Optional<LocalImage> local = LocalImage.find(image.name());
         if (local.isPresent()) {
             String copy = image.copyName();
-            Parallel.forEach(without, client -> local.get().copyTo(cluster.machine(client), copy));
+            new Story(cluster.timeline())
+                    .await(
+                            "wait until the clients have a copy of " + image.name(),
+                            LocalImage.LOAD_LIMIT,
+                            () -> Parallel.forEach(
+                                    without, client -> local.get().copyTo(cluster.machine(client), copy)));
             return copy.equals(image.name()) ? Optional.empty() : Optional.of(copy);
         }
         if (without.size() < clients.size()) {

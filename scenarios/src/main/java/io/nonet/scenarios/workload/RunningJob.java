@@ -13,6 +13,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.observe.FileErrors;
+import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,7 +13,6 @@ import io.nonet.scenarios.workload.ServiceClient.Target;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Several clients that send requests to a service, one after the other, until they are stopped. Each request is recorded.
@@ -44,21 +45,56 @@ public final class ServiceTraffic implements AutoCloseable {
     private final Map<String, Long> waiting = new ConcurrentHashMap<>();
 
     private ServiceTraffic(
+            String service, Timeline timeline, Duration pause, List<Client> clients, Runnable stopDiscovery) {
+        this.service = service;
+        this.timeline = timeline;
+        this.stopDiscovery = stopDiscovery;
+        this.sending = RepeatedWork.start(
+                pause,
+                IntStream.range(0, clients.size())
+                        .<Runnable>mapToObj(i -> () -> send("client " + i, clients.get(i)))
+                        .toList());
+    }
+
+    private ServiceTraffic(
             String service,
             Supplier<Optional<Target>> nextTarget,
             Proxy proxy,
             Timeline timeline,
             Runnable stopDiscovery) {
-        this.service = service;
-        this.timeline = timeline;
-        this.stopDiscovery = stopDiscovery;
-        List<Runnable> clients = new ArrayList<>();
-        for (int i = 0; i < CLIENTS; i++) {
-            String name = "client " + i;
-            ServiceClient client = new ServiceClient(nextTarget, proxy, ServiceClient.CALL_TIMEOUT);
-            clients.add(() -> send(name, client));
+        this(
+                service,
+                timeline,
+                PAUSE,
+                Stream.generate(() -> new ServiceClient(nextTarget, proxy, ServiceClient.CALL_TIMEOUT))
+                        .limit(CLIENTS)
+                        .<Client>map(client -> start -> client.request(start, timeline::nanos))
+                        .toList(),
+                stopDiscovery);
+    }
+
+    /** A client of a service, in any protocol. */
+    public interface Client {
+        /**
+         * Sends one request, and waits for its answer or its time limit.
+         *
+         * @param startNanos now, on the timeline
+         */
+        Answered request(long startNanos);
+
+        /** What it does, for the run file. */
+        default String operation() {
+            return "get";
         }
-        this.sending = RepeatedWork.start(PAUSE, clients);
+    }
+
+    /**
+     * Clients of your own, each in its own thread.
+     *
+     * @param pause between a client's answer and its next request
+     */
+    public static ServiceTraffic of(String service, List<Client> clients, Duration pause, Timeline timeline) {
+        return new ServiceTraffic(service, timeline, pause, clients, () -> {});
     }
 
     /** Like {@link #discovering(Cluster, String, String)}, with the path {@code /}. */
@@ -100,15 +136,15 @@ public final class ServiceTraffic implements AutoCloseable {
         return new ServiceTraffic(service, () -> Optional.of(target), Proxy.NO_PROXY, timeline, () -> {});
     }
 
-    private void send(String name, ServiceClient client) {
+    private void send(String name, Client client) {
         long start = timeline.nanos();
         waiting.put(name, start);
-        Answered answer = client.request(start, timeline::nanos);
+        Answered answer = client.request(start);
         requests.add(answer);
         waiting.remove(name);
         timeline.record(new Request(
                 name,
-                "get",
+                client.operation(),
                 answer.target(),
                 Optional.of(service),
                 Optional.of('"' + answer.body().strip().replace("\\", "\\\\").replace("\"", "\\\"") + '"'),
@@ -123,6 +159,12 @@ public final class ServiceTraffic implements AutoCloseable {
         Map<String, Long> now = Map.copyOf(waiting);
         await("answers to " + now.size() + " requests", ServiceClient.CALL_TIMEOUT.plus(SOON))
                 .until(() -> Collections.disjoint(waiting.entrySet(), now.entrySet()));
+    }
+
+    /** The moment of the timeline before which all requests have ended: the start of the oldest one under way, or else now. */
+    public long answeredUntil() {
+        long now = timeline.nanos();
+        return waiting.values().stream().reduce(now, Math::min);
     }
 
     String service() {

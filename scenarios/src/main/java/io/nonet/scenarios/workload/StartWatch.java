@@ -1,6 +1,6 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.JobParts.text;
+import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.scenarios.workload.internal.JobParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

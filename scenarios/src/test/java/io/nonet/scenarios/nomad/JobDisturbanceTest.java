@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.scenarios.workload.JobFileException;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // It delegates to Disturbance, so this tests both.
 class JobDisturbanceTest {
     @Test
     void choosesTheUsualDisturbancesWithoutAList() {

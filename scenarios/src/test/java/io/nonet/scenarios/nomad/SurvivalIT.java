@@ -1,6 +1,7 @@
 package io.nonet.scenarios.nomad;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.Deployment;
 import io.nonet.cluster.Cluster;
@@ -75,7 +76,8 @@ class SurvivalIT {
         System.setProperty("nonet.job", file.toString());
         System.setProperty("nonet.job.against", "killed-task");
         try {
-            scenario.survivesEachDisturbance();
+            // Its service has no port, so nothing can be asked.
+            assertThatThrownBy(scenario::survivesEachDisturbance).hasMessageContaining("not checked");
         } finally {
             System.setProperties(before);
         }

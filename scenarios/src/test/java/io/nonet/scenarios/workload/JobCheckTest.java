@@ -3,7 +3,8 @@ package io.nonet.scenarios.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.consul.CheckStatus;
-import io.nonet.scenarios.workload.JobService.JobCheck;
+import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.JobService.JobCheck;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

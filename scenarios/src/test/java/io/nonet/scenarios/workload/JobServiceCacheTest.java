@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.scenarios.workload.NomadConsulComparison.JobServiceCache;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

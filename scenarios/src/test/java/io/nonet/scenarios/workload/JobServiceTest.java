@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -11,6 +11,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.scenarios.workload.NomadConsulComparison.Mismatch;
 import io.nonet.scenarios.workload.NomadConsulComparison.NomadConsulSnapshot;
+import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,14 +28,14 @@ class PlannedJobTest {
         PlacementFailure failure =
                 new PlacementFailure(3, 2, 1, Map.of("${node.class} = fast", 2), Map.of("memory", 1), 0);
 
-        assertThat(PlannedJob.placementError(job, failure))
+        assertThat(Placement.error(job, failure))
                 .isEqualTo("2 client(s) filtered by constraint ${node.class} = fast;"
                         + " 1 client(s) with too little free memory");
     }
 
     @Test
     void saysThatItsDatacentersHaveNoClient() {
-        assertThat(PlannedJob.placementError(job, new PlacementFailure(0, 0, 0, Map.of(), Map.of(), 0)))
+        assertThat(Placement.error(job, new PlacementFailure(0, 0, 0, Map.of(), Map.of(), 0)))
                 .isEqualTo("no ready client in its datacenters [\"dc9\"]");
     }
 

@@ -21,7 +21,7 @@ public final class TestingJob {
     private TestingJob() {}
 
     /** The job {@code shop}. In the groups' JSON apostrophes replace quotation marks. */
-    static JobSpec job(String groups) {
+    public static JobSpec job(String groups) {
         try {
             return new JobSpec(
                     JsonMapper.builder().build().readValue("""

@@ -1,0 +1,70 @@
+package io.nonet.cli.test;
+
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.InterruptHandler;
+import io.nonet.cli.command.Terminal;
+import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Ends tests in good order if this process is told to end. */
+final class TestInterrupt {
+    /** The time that an interrupted test has to undo its changes to an existing cluster. */
+    private static final long UNDO_SECONDS = 30;
+    /** The same on a launched cluster. It is removed anyway, so the test only has to stop creating things first. */
+    private static final long STOP_SECONDS = 5;
+
+    private TestInterrupt() {}
+
+    /**
+     * Runs tests in this thread, and returns their result. Never returns if the process is ending.
+     *
+     * @param cluster the existing cluster that they run on; empty if they launch new ones
+     */
+    static <T> T guard(CliContext context, Optional<String> cluster, RunProgress progress, Supplier<T> tests) {
+        Thread thread = Thread.currentThread();
+        CountDownLatch ended = new CountDownLatch(1);
+        try (InterruptHandler handler =
+                new InterruptHandler(signal -> stop(context, cluster, progress, thread, ended))) {
+            try {
+                return tests.get();
+            } finally {
+                ended.countDown();
+                handler.blockIfEnding();
+            }
+        }
+    }
+
+    /**
+     * Interrupts the running test, which then undoes its changes, and heals an existing cluster. The JUnit extension removes the clusters
+     * that it launched, and resets others.
+     *
+     * <p>This is why tests run in this process. A separate process would get Ctrl-C from the terminal, too, but not a SIGTERM that is sent
+     * to this process only, and could outlive it.
+     */
+    private static void stop(
+            CliContext context, Optional<String> cluster, RunProgress progress, Thread tests, CountDownLatch ended) {
+        Terminal terminal = context.terminal();
+        progress.silence();
+        terminal.say("\nnonet: interrupted; "
+                + cluster.map(name -> "resetting cluster " + name + " ...")
+                        .orElse("removing the launched clusters ..."));
+        tests.interrupt();
+        try {
+            long seconds = cluster.isPresent() ? UNDO_SECONDS : STOP_SECONDS;
+            if (!ended.await(seconds, TimeUnit.SECONDS) && cluster.isPresent()) {
+                terminal.say("nonet: the test did not end in time; not waiting for it any longer");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        try {
+            cluster.ifPresent(name -> FaultyCluster.find(context, name).chaos().healAll());
+        } catch (EnvironmentUnusableException e) {
+            terminal.say("nonet: " + e.getMessage());
+        }
+    }
+}

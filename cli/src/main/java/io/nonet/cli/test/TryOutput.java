@@ -1,0 +1,224 @@
+package io.nonet.cli.test;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cli.command.Table;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Verdict;
+import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.TrialResult;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The result of {@code nonet try}, as text and as JSON. */
+final class TryOutput {
+    private TryOutput() {}
+
+    /** A table of all disturbances, what was found in each, what the verdict covers, what to change, and the verdict. */
+    static List<String> lines(TrialResult result, Path workingDirectory) {
+        List<JobTried> tried = result.disturbances();
+        List<String> lines = new ArrayList<>();
+        if (!tried.isEmpty()) {
+            lines.addAll(table(tried));
+            lines.addAll(findings(tried));
+            lines.addAll(list("Asked:", Survival.asked(tried)));
+            lines.addAll(list("Not checked:", Survival.notChecked(tried)));
+            tried.stream()
+                    .collect(Collectors.groupingBy(TryOutput::file, LinkedHashMap::new, Collectors.toList()))
+                    .forEach((file, own) -> lines.addAll(advice(shown(file, workingDirectory), own)));
+            lines.add("");
+        }
+        String word = word(result);
+        lines.add("Result: " + word + ".");
+        boolean isExplained = tried.stream().anyMatch(one -> !Survival.survived(one) && !one.cameBackUnchecked());
+        if (!result.survived() && !isExplained) {
+            result.reason().lines().forEach(line -> lines.addAll(wrap(line)));
+        }
+        return lines;
+    }
+
+    private static List<String> table(List<JobTried> tried) {
+        boolean severalJobs = Survival.hasSeveralJobs(tried);
+        UnaryOperator<List<String>> withoutJob = cells -> severalJobs
+                ? cells
+                : Stream.concat(cells.stream().limit(1), cells.stream().skip(2)).toList();
+        Table table = new Table(withoutJob
+                .apply(List.of(
+                        "DISTURBANCE",
+                        "JOB",
+                        "SURVIVED",
+                        "REQUESTS FAILED",
+                        "NO ANSWER FOR",
+                        "BACK AFTER",
+                        "LEFT OVER"))
+                .toArray(String[]::new));
+        for (JobTried row : Survival.rows(tried)) {
+            table.row(withoutJob
+                    .apply(List.of(
+                            row.disturbance(),
+                            Survival.job(row),
+                            Survival.word(row),
+                            Survival.requests(row),
+                            Survival.seconds(row.longestSilence()),
+                            Survival.seconds(row.backAfter()),
+                            row.leftOver().isEmpty()
+                                    ? "–"
+                                    : Integer.toString(row.leftOver().size())))
+                    .toArray(String[]::new));
+        }
+        return table.lines();
+    }
+
+    /** A paragraph for each result that has something to say. Those that say the same share one. */
+    private static List<String> findings(List<JobTried> tried) {
+        boolean severalJobs = Survival.hasSeveralJobs(tried);
+        Map<List<String>, List<String>> disturbances = new LinkedHashMap<>();
+        for (JobTried one : tried) {
+            List<String> paragraph = new ArrayList<>();
+            paragraph.add((severalJobs ? "job " + Survival.job(one) + ", " : "") + Survival.result(one) + ":");
+            if (!Survival.survived(one) && !one.cameBackUnchecked()) {
+                one.reason().lines().forEach(line -> paragraph.addAll(wrap(line)));
+            }
+            Survival.remarks(one).forEach(remark -> paragraph.addAll(wrap(remark)));
+            if (paragraph.size() > 1) {
+                disturbances
+                        .computeIfAbsent(paragraph, any -> new ArrayList<>())
+                        .add(one.disturbance());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        disturbances.forEach((paragraph, labels) -> {
+            lines.add("");
+            lines.addAll(Table.wrap(String.join(", ", labels) + ", " + paragraph.get(0), Table.WIDTH));
+            lines.addAll(paragraph.subList(1, paragraph.size()));
+        });
+        return lines;
+    }
+
+    private static List<String> list(String heading, List<String> items) {
+        return items.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of("", heading), items.stream().flatMap(item -> wrap(item).stream()))
+                        .toList();
+    }
+
+    private static List<String> advice(String file, List<JobTried> tried) {
+        List<String> lines = new ArrayList<>();
+        for (Advice change : Survival.advice(tried)) {
+            if (lines.isEmpty()) {
+                lines.addAll(List.of("", "Change in " + file + ", then try again:"));
+            }
+            lines.add("");
+            lines.addAll(wrap(change.stanza() + ": " + change.why()));
+            change.lines().lines().forEach(line -> lines.add("    " + line));
+        }
+        return lines;
+    }
+
+    private static String file(JobTried tried) {
+        return tried.details().map(Details::file).orElse("the job file");
+    }
+
+    private static String shown(String file, Path workingDirectory) {
+        String folder = workingDirectory + File.separator;
+        return file.startsWith(folder) ? file.substring(folder.length()) : file;
+    }
+
+    /** Wraps a text to the width of a table, and indents it by two spaces; the lines that continue it by four. */
+    private static List<String> wrap(String text) {
+        List<String> lines = Table.wrap(text.strip().replaceAll("\\s+", " "), Table.WIDTH - 4);
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> (i == 0 ? "  " : "    ") + lines.get(i))
+                .toList();
+    }
+
+    private static String word(TrialResult result) {
+        List<JobTried> tried = result.disturbances();
+        boolean unchecked = !tried.isEmpty() && tried.stream().allMatch(JobTried::cameBackUnchecked);
+        return unchecked ? Survival.UNCHECKED : Survival.result(result.verdict());
+    }
+
+    /**
+     * The result as JSON; {@code docs/try.md} lists its fields.
+     *
+     * @param job the first file or folder of the command line
+     * @param page the run's report; empty if it could not be written
+     */
+    static ObjectNode json(String job, TrialResult result, Optional<Path> page) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("job", job);
+        json.put("survived", survived(result.verdict())).put("result", word(result));
+        json.put("reason", result.reason());
+        addCoverage(json, result.disturbances());
+        ArrayNode disturbances = json.putArray("disturbances");
+        for (List<JobTried> ofJobs : Survival.byDisturbance(result.disturbances())) {
+            ObjectNode row =
+                    disturbances.addObject().put("disturbance", ofJobs.get(0).disturbance());
+            add(row, Survival.together(ofJobs));
+            ArrayNode jobs = row.putArray("jobs");
+            ofJobs.forEach(
+                    one -> add(jobs.addObject().put("job", Survival.job(one)).put("file", file(one)), one));
+        }
+        result.warnings().forEach(json.putArray("warnings")::add);
+        page.ifPresent(path -> json.put("report", path.toString()));
+        return json;
+    }
+
+    private static void add(ObjectNode row, JobTried one) {
+        row.put("survived", survived(one.verdict())).put("result", Survival.result(one));
+        row.put("reason", one.reason());
+        row.put("requests", one.requests().orElse(null));
+        row.put("failedRequests", one.failedRequests().orElse(null));
+        row.put("longestSilenceSeconds", seconds(one.longestSilence()));
+        row.put("backAfterSeconds", seconds(one.backAfter()));
+        one.leftOver().forEach(row.putArray("leftOver")::add);
+        ArrayNode advice = row.putArray("advice");
+        one.advice().forEach(change -> advice.addObject()
+                .put("stanza", change.stanza())
+                .put("why", change.why())
+                .put("lines", change.lines()));
+        addCoverage(row, List.of(one));
+        ArrayNode findings = row.putArray("findings");
+        one.findings().forEach(finding -> findings.addObject()
+                .put("id", finding.id())
+                .put("kind", finding.kind())
+                .put("text", finding.text())
+                .put("seconds", seconds(finding.duration())));
+        ArrayNode singles = row.putArray("singles");
+        one.details().stream().flatMap(details -> details.singles().stream()).forEach(single -> singles.addObject()
+                .put("group", single.group())
+                .put("downForSeconds", seconds(Optional.of(single.downFor())))
+                .put("cameBack", single.cameBack())
+                .put("withData", single.withData().orElse(null)));
+    }
+
+    private static void addCoverage(ObjectNode json, List<JobTried> tried) {
+        Survival.asked(tried).forEach(json.putArray("asked")::add);
+        Survival.notChecked(tried).forEach(json.putArray("notChecked")::add);
+    }
+
+    private static @Nullable Boolean survived(Verdict verdict) {
+        return switch (verdict) {
+            case PASSED -> true;
+            case FAILED -> false;
+            default -> null;
+        };
+    }
+
+    private static @Nullable Double seconds(Optional<Duration> time) {
+        return time.map(known -> known.toMillis() / 1e3).orElse(null);
+    }
+}

@@ -1,0 +1,243 @@
+package io.nonet.scenarios.trial;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.observe.Judged;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.NomadConsulComparison;
+import io.nonet.scenarios.workload.Polling;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The part of a trial that runs on one cluster: starts the jobs and their clients, and takes disturbances until none is left. */
+final class ClusterTrial {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterTrial.class);
+    /** For a service without a check to begin to listen. */
+    private static final Duration TO_ANSWER = Duration.ofSeconds(30);
+
+    /** Shorter texts occur in many that have nothing to do with them. */
+    private static final int SHORTEST_SECRET = 8;
+
+    private final Trial trial;
+    private final Cluster cluster;
+    private final Story story;
+    private final Waits waits;
+    private final List<JobTried> results = new ArrayList<>();
+    private List<String> missingServices = List.of();
+
+    /** The verdict of a trial that could not go on, and why. */
+    record Ending(Verdict verdict, String reason) {}
+
+    ClusterTrial(Trial trial, Cluster cluster) {
+        this.trial = trial;
+        this.cluster = cluster;
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+    }
+
+    /** The results so far. */
+    List<JobTried> results() {
+        return List.copyOf(results);
+    }
+
+    /**
+     * Runs disturbances from a queue that other clusters share.
+     *
+     * @return why it ended early; empty if it did not
+     * @throws JobFileException if a file or a choice of the user is wrong
+     */
+    Optional<Ending> run(Queue<Disturbance> queue) {
+        try {
+            // A service may repeat a body in its answer, which the run records.
+            cluster.timeline()
+                    .keepSecret(trial.requests.stream()
+                            .map(ServiceRequest::body)
+                            .filter(body -> body.length() >= SHORTEST_SECRET)
+                            .toList());
+            Jobs jobs = Jobs.plan(cluster, trial.files);
+            List<Probe> probes = Probe.choose(jobs.groups(), trial.service, trial.requests);
+            queue.removeIf(disturbance -> !disturbance.appliesTo(jobs.groups()));
+            if (queue.isEmpty()) {
+                return Optional.empty();
+            }
+            missingServices = jobs.missingServices(jobs.groups());
+            missingServices.forEach(story::warn);
+            // Records each change of an allocation. Mismatches are not checked here, but by the scenario own-job.
+            NomadConsulComparison comparison = NomadConsulComparison.watch(cluster);
+            try (comparison) {
+                return run(jobs, probes, queue);
+            }
+        } catch (RuntimeException | AssertionError e) {
+            return Optional.of(notTheJobsFault(e));
+        }
+    }
+
+    private Optional<Ending> run(Jobs jobs, List<Probe> probes, Queue<Disturbance> queue) {
+        Optional<Ending> failedStart = start(jobs);
+        if (failedStart.isPresent()) {
+            return failedStart;
+        }
+        Disks disks = new Disks(cluster, jobs);
+        Set<String> disturbed = ConcurrentHashMap.newKeySet();
+        try (Clients clients = new Clients(cluster, jobs, probes.size(), disturbed::contains)) {
+            clients.awaitRelay(waits);
+            clients.start(probes, trial.limits.requestTimeout());
+            Map<String, InetSocketAddress> addresses = trial.check.isPresent() ? clients.forward() : Map.of();
+            Setup setup = new Setup(
+                    cluster, jobs, clients, disks, trial.limits, trial.service, trial.check, addresses, disturbed);
+            stopProbesThatNeverSucceed(setup);
+            boolean isBack = true;
+            for (Disturbance next = queue.poll(); next != null; next = queue.poll()) {
+                isBack = run(setup, next, isBack);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Ending> start(Jobs jobs) {
+        try (ClusterWatch watch = new ClusterWatch(cluster, node -> false)) {
+            return jobs.start()
+                    .map(problem -> new Ending(
+                            missingServices.isEmpty() && watch.trouble().isEmpty()
+                                    ? Verdict.FAILED
+                                    : Verdict.INCONCLUSIVE,
+                            withMissingServices(watch.trouble()
+                                    .map(trouble -> ClusterWatch.excuse(trouble, problem))
+                                    .orElse(problem))));
+        }
+    }
+
+    /** A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a certificate, or listens on loopback. */
+    private void stopProbesThatNeverSucceed(Setup setup) {
+        Supplier<List<Requests>> silent = () -> setup.requestsSince(0).stream()
+                .filter(requests -> !requests.probe().isChosen() && !requests.anySucceeded())
+                .toList();
+        waits.until(
+                "each service has answered", TO_ANSWER.plus(trial.limits.requestTimeout()), () -> silent.get().stream()
+                        .flatMap(requests -> requests.notWorking().stream())
+                        .findFirst());
+        for (Requests requests : silent.get()) {
+            setup.clients().stop(requests.probe());
+            story.warn("Service " + requests.probe().service()
+                    + " is judged only by its health, since it never answered Nonet. "
+                    + requests.notWorking().orElse("") + ".");
+        }
+    }
+
+    /**
+     * Runs one disturbance, and records a result for each job. Returns whether the jobs can take the next one as they are.
+     *
+     * @throws InconclusiveException if the jobs do not work even before the first one
+     */
+    private boolean run(Setup setup, Disturbance disturbance, boolean isBack) {
+        Jobs jobs = setup.jobs();
+        // The same victims, whichever cluster takes the disturbance.
+        Round round = new Round(
+                setup,
+                disturbance,
+                new Random(new SplittableRandom(trial.seed + disturbance.label().hashCode()).nextLong()));
+        try {
+            story.step("prepare the jobs for " + disturbance.label(), () -> {
+                if (!isBack) {
+                    restart(setup);
+                }
+                round.prepare();
+            });
+        } catch (InconclusiveException | JobFileException e) {
+            if (results.isEmpty()) {
+                throw e;
+            }
+            // The jobs had room before, so their files are not wrong.
+            recordForAll(jobs, disturbance, notTheJobsFault(new InconclusiveException(Story.reason(e))));
+            return false;
+        }
+        try {
+            Outcome outcome = round.run();
+            jobs.all.stream()
+                    .map(job -> new Judge(setup, outcome, job).verdict(jobs.missingServices(job.groups)))
+                    .toList()
+                    .forEach(this::record);
+            return outcome.isBack();
+        } catch (RuntimeException | AssertionError e) {
+            recordForAll(jobs, disturbance, notTheJobsFault(e));
+            return false;
+        }
+    }
+
+    private void restart(Setup setup) {
+        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
+                .recover(Polling.READY_AGAIN));
+        setup.jobs().remove();
+        setup.jobs().start().ifPresent(problem -> {
+            throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
+        });
+        setup.disks().read();
+    }
+
+    private void recordForAll(Jobs jobs, Disturbance disturbance, Ending ending) {
+        for (Job job : jobs.all) {
+            record(new JobTried(
+                    disturbance.label(),
+                    ending.verdict(),
+                    ending.reason(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    Optional.of(new Details(job.id(), job.file, List.of(), List.of(), List.of(), List.of()))));
+        }
+    }
+
+    private void record(JobTried result) {
+        JobTried withoutSecrets = cluster.timeline().record(result).observation();
+        results.add(withoutSecrets);
+        withoutSecrets.findings().stream()
+                .filter(finding -> finding.id().equals("duplicate-name"))
+                .forEach(finding -> story.warn(finding.text()));
+    }
+
+    /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
+    private Ending notTheJobsFault(Throwable e) {
+        if (e instanceof JobFileException wrongInput) {
+            throw wrongInput;
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InconclusiveException("interrupted");
+        }
+        LOG.debug("The trial shows nothing about the job", e);
+        Verdict verdict = e instanceof Judged judged && judged.verdict() != Verdict.FAILED
+                ? judged.verdict()
+                : Verdict.INCONCLUSIVE;
+        // The failure of another thread comes wrapped.
+        Throwable own = e instanceof IllegalStateException ? requireNonNullElse(e.getCause(), e) : e;
+        return new Ending(verdict, withMissingServices(Story.reason(own)));
+    }
+
+    private String withMissingServices(String reason) {
+        return cluster.timeline()
+                .redaction()
+                .apply(Stream.concat(Stream.of(reason), missingServices.stream())
+                        .collect(Collectors.joining("\n")));
+    }
+}

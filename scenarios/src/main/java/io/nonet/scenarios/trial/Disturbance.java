@@ -1,0 +1,97 @@
+package io.nonet.scenarios.trial;
+
+import io.nonet.scenarios.workload.JobFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * What a {@link Trial} does to jobs, in this order. Disturbances of clients come before the loss of Nomad's leader: a new leader waits
+ * minutes for clients that have not contacted it yet. "The client" is the one that runs most of the jobs.
+ */
+public enum Disturbance {
+    /** A task of each group gets SIGKILL. */
+    KILLED_TASK(Kind.CRASH, KilledTask::run),
+    /** An operator drains the client. */
+    DRAINED_CLIENT(Kind.GRACEFUL, DrainedClient::run),
+    /** The client loses power until the jobs run elsewhere. */
+    LOST_CLIENT(Kind.CRASH, ClientFaults::powerOff),
+    /** Nomad rolls out a new version of each job, which differs in its {@code meta} only. */
+    ROLLING_UPDATE(Kind.GRACEFUL, RollingUpdate::run),
+    /** The client's agents are cut off from all other nodes until the jobs run elsewhere. */
+    ISOLATED_CLIENT(Kind.GRACEFUL, ClientFaults::isolate),
+    /** The client's Nomad agent is frozen until the jobs run elsewhere. */
+    FROZEN_AGENT(Kind.GRACEFUL, ClientFaults::freezeAgent),
+    /** The client's Docker engine restarts. Left out if no task uses the driver {@code docker}. */
+    RESTARTED_DOCKER(Kind.CRASH, ClientFaults::restartDocker),
+    /** The client's Consul agent dies, and is started again. */
+    LOST_CONSUL_AGENT(Kind.INDIRECT, ClientFaults::killConsulAgent),
+    /** 30 % of the UDP datagrams between the client and all other nodes are lost. */
+    LOST_DATAGRAMS(Kind.INDIRECT, ClientFaults::loseDatagrams),
+    LOST_CONSUL_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.consulSystem())),
+    ISOLATED_CONSUL_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.consulSystem())),
+    /** The disk under the database of Consul's leader is full. */
+    FULL_DISK(Kind.INDIRECT, LeaderFaults::fillConsulsDisk),
+    ISOLATED_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.nomadSystem())),
+    LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem()));
+
+    private static final String ALL = "all";
+
+    /** Those that every job must expect. */
+    private static final List<Disturbance> USUAL = List.of(
+            KILLED_TASK,
+            DRAINED_CLIENT,
+            LOST_CLIENT,
+            ROLLING_UPDATE,
+            LOST_CONSUL_AGENT,
+            LOST_CONSUL_LEADER,
+            LOST_NOMAD_LEADER);
+
+    final Kind kind;
+    /** Disturbs the jobs, and undoes the disturbance. Has no state. */
+    @SuppressWarnings("ImmutableEnumChecker")
+    final Consumer<Stage> action;
+
+    Disturbance(Kind kind, Consumer<Stage> action) {
+        this.kind = kind;
+        this.action = action;
+    }
+
+    /** For example {@code killed-task}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether these groups have anything that it affects. */
+    boolean appliesTo(List<Group> groups) {
+        return this != RESTARTED_DOCKER || groups.stream().anyMatch(group -> group.uses("docker"));
+    }
+
+    /**
+     * Parses the option {@code --against}.
+     *
+     * @param list labels separated by commas, or {@code all}; blank for those that every job must expect
+     * @throws JobFileException if a label is unknown; lists the known ones
+     */
+    public static List<Disturbance> chosen(String list) {
+        if (list.isBlank()) {
+            return USUAL;
+        }
+        Set<String> wanted =
+                Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
+        List<String> known = Arrays.stream(values()).map(Disturbance::label).toList();
+        wanted.stream()
+                .filter(word -> !word.equals(ALL) && !known.contains(word))
+                .findFirst()
+                .ifPresent(word -> {
+                    throw new JobFileException("--against: expected " + ALL + " or some of " + String.join(", ", known)
+                            + ", found '" + word + "'");
+                });
+        return Arrays.stream(values())
+                .filter(one -> wanted.contains(ALL) || wanted.contains(one.label()))
+                .toList();
+    }
+}

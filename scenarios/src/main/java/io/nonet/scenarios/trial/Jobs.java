@@ -1,0 +1,250 @@
+package io.nonet.scenarios.trial;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobTimes;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.scenarios.workload.TaskEndedException;
+import io.nonet.scenarios.workload.internal.JobService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
+final class Jobs {
+    /** In the order of their files. */
+    final List<Job> all;
+
+    private final Cluster cluster;
+    private final Story story;
+    private final Waits waits;
+
+    private Jobs(Cluster cluster, List<Job> all) {
+        this.cluster = cluster;
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+        this.all = List.copyOf(all);
+    }
+
+    /**
+     * Plans the jobs in these files. Of several, those that end by themselves are left out with a warning.
+     *
+     * @throws JobFileException if a file is wrong, the clients cannot run its job, or two jobs have the same id
+     */
+    static Jobs plan(Cluster cluster, List<JobFile> files) {
+        Story story = new Story(cluster.timeline());
+        List<JobFile> lasting = files.size() == 1 ? files : withoutBatchJobs(cluster, story, JobFiles.together(files));
+        Map<String, Job> byId = new LinkedHashMap<>();
+        for (JobFile file : JobFiles.configuringClientsOnce(lasting)) {
+            PlannedJob planned =
+                    story.step("plan job file " + file.name(), () -> PlannedJob.planLasting(cluster, file));
+            Job other = byId.put(planned.spec().id(), new Job(cluster, file.name(), planned));
+            if (other != null) {
+                throw new JobFileException(
+                        file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
+            }
+        }
+        return new Jobs(cluster, List.copyOf(byId.values()));
+    }
+
+    private static List<JobFile> withoutBatchJobs(Cluster cluster, Story story, List<JobFile> files) {
+        List<JobFile> batch = files.stream()
+                .filter(file -> file.parse(cluster).type().endsWith("batch"))
+                .toList();
+        if (batch.size() == files.size()) {
+            return files;
+        }
+        batch.forEach(file -> story.warn(file.name()
+                + " is left out: its job ends by itself. Test it with nonet scenario run own-job --job FILE."));
+        return files.stream().filter(file -> !batch.contains(file)).toList();
+    }
+
+    List<Group> groups() {
+        return all.stream().flatMap(job -> job.groups.stream()).toList();
+    }
+
+    Job of(Group group) {
+        return all.stream()
+                .filter(job -> job.groups.contains(group))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The number of instances of a service. */
+    int instances(String service) {
+        return groups().stream()
+                .filter(group -> group.provides(service))
+                .mapToInt(group -> group.count)
+                .sum();
+    }
+
+    /** The allocations of all jobs that run and should run. */
+    List<Allocation> running() {
+        return all.stream().flatMap(job -> job.running.running().stream()).toList();
+    }
+
+    /** A sentence for each service that these groups look up, and that neither a job nor the cluster provides now. */
+    List<String> missingServices(List<Group> asking) {
+        Set<String> inConsul = cluster.consul().catalog().services().keySet();
+        List<JobService> provided =
+                groups().stream().flatMap(group -> group.services.stream()).toList();
+        return asking.stream()
+                .flatMap(group -> group.lookups.stream()
+                        .filter(lookup -> provided.stream().noneMatch(lookup::finds))
+                        .filter(lookup -> lookup.inNomad() || !inConsul.contains(lookup.service()))
+                        .map(lookup -> "Job " + group.job + " looks up the service " + lookup.service() + " in "
+                                + lookup.provider() + ", which nobody provides. "
+                                + (groups().stream().anyMatch(other -> other.provides(lookup.service()))
+                                        ? "A job registers it with another provider."
+                                        : "Add the file of the job that does.")))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The jobs in waves: each looks up only jobs of earlier waves, or of its own if they look each other up in a circle.
+     *
+     * @param looksUp whether the first job looks up the second
+     */
+    static <T> List<List<T>> waves(List<T> jobs, BiPredicate<T, T> looksUp) {
+        List<List<T>> waves = new ArrayList<>();
+        List<T> rest = new ArrayList<>(jobs);
+        while (!rest.isEmpty()) {
+            List<T> wave = rest.stream()
+                    .filter(job -> needs(job, rest, looksUp).stream()
+                            .allMatch(needed -> needs(needed, rest, looksUp).contains(job)))
+                    .toList();
+            waves.add(wave);
+            rest.removeAll(wave);
+        }
+        return waves;
+    }
+
+    /** The job, the jobs that it looks up, those that these look up, and so on. */
+    private static <T> List<T> needs(T job, List<T> jobs, BiPredicate<T, T> looksUp) {
+        List<T> needed = new ArrayList<>(List.of(job));
+        for (int i = 0; i < needed.size(); i++) {
+            T next = needed.get(i);
+            needed.addAll(jobs.stream()
+                    .filter(other -> !needed.contains(other) && looksUp.test(next, other))
+                    .toList());
+        }
+        return needed;
+    }
+
+    /**
+     * Starts the jobs, and waits until they are healthy and their deployments have ended.
+     *
+     * @return why a job does not start; empty if all did
+     * @throws JobFileException if the cluster has no room for all jobs together
+     */
+    Optional<String> start() {
+        for (List<Job> wave : waves(all, Job::looksUp)) {
+            wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
+            for (Job job : wave) {
+                Optional<String> problem = awaitStart(job);
+                if (problem.isPresent()) {
+                    return Optional.of("Job " + job.id() + " does not start: " + problem.get());
+                }
+            }
+        }
+        Optional<String> problem = awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
+        if (problem.isEmpty()) {
+            all.forEach(this::awaitDeploymentEnd);
+        }
+        return problem.map(words -> "The job does not stay healthy: " + words);
+    }
+
+    private Optional<String> awaitStart(Job job) {
+        StartWatch watch = new StartWatch(job.running, words -> story.step(words, () -> {}));
+        Duration limit = Collections.max(List.of(Waits.RECOVERY, new JobTimes(job.spec()).startLimit()));
+        try {
+            // A task that ends at once may count as healthy for a moment.
+            Duration stableFor = all.size() == 1 ? Duration.ZERO : Duration.ofSeconds(1);
+            return waits.until("job " + job.id() + " is healthy", limit.plusSeconds(job.count()), stableFor, () -> {
+                watch.look();
+                job.unplaced().forEach((group, reason) -> {
+                    throw new JobFileException(
+                            job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
+                });
+                return job.shortcomings();
+            });
+        } catch (TaskEndedException e) {
+            return Optional.of(Story.reason(e));
+        }
+    }
+
+    /**
+     * Waits until all jobs are healthy, and stay so until their checks would have noticed a failure.
+     *
+     * @return what is still missing at the limit, or once Nomad has given a job up
+     */
+    Optional<String> awaitHealthy(String what, Duration limit) {
+        Duration stableFor = all.stream()
+                .map(job -> new JobTimes(job.spec()).look())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        Duration extended = limit.plusSeconds(all.stream().mapToInt(Job::count).sum());
+        try {
+            return waits.until(what, extended, stableFor, () -> {
+                Optional<String> missing = all.stream()
+                        .flatMap(job -> job.shortcomings().stream())
+                        .reduce((some, more) -> some + "; " + more);
+                if (missing.isPresent() && all.stream().anyMatch(Job::isGivenUp)) {
+                    throw new GivenUp(missing.get());
+                }
+                return missing;
+            });
+        } catch (GivenUp e) {
+            return Optional.of(Story.reason(e));
+        }
+    }
+
+    /**
+     * Waits until the deployment of a healthy job has ended. Until then Nomad does not replace the unknown tasks of an unreachable client
+     * ({@code updateByReschedulable} in {@code scheduler/reconcile_util.go} of Nomad 1.6.3), and the job would be blamed for it. Only warns
+     * if the deployment goes on, since one with {@code health_check = "manual"} waits for an operator.
+     */
+    private void awaitDeploymentEnd(Job job) {
+        Duration limit = new JobTimes(job.spec()).minHealthyTime().plus(Polling.SOON);
+        waits.until("the deployment of job " + job.id() + " has ended", limit, Waits.that(() -> job.running
+                        .deployment()
+                        .filter(deployment -> deployment.status().equals("running"))
+                        .isEmpty()))
+                .ifPresent(
+                        missing -> story.warn(
+                                "Job " + job.id()
+                                        + ": its deployment has not ended. Nomad may not replace the tasks of an unreachable client during it."));
+    }
+
+    /** Removes the jobs from Nomad, which would count their failed allocations for new jobs of the same names. */
+    void remove() {
+        all.forEach(job -> job.running.nomad().jobs().stop(job.id(), true));
+        waits.forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
+            cluster.nomad().collectGarbage();
+            return all.stream().allMatch(job -> job.running.allocations().isEmpty());
+        }));
+    }
+
+    /** Ends a wait that is hopeless. */
+    private static final class GivenUp extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        GivenUp(String missing) {
+            super(missing);
+        }
+    }
+}

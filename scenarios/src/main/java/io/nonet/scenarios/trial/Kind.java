@@ -1,0 +1,11 @@
+package io.nonet.scenarios.trial;
+
+/** What a disturbance does to a job, and so what the job must show. */
+enum Kind {
+    /** Instances crash: their requests may fail, but others must answer. */
+    CRASH,
+    /** Nomad stops instances: no request may fail. */
+    GRACEFUL,
+    /** No task is affected: all of them must go on, and no request may fail. */
+    INDIRECT
+}

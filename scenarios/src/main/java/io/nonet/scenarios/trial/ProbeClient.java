@@ -1,0 +1,271 @@
+package io.nonet.scenarios.trial;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.scenarios.trial.Probe.Call;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ServiceTraffic;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.ConnectionPool;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/**
+ * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
+ * are for the names of its real cluster. Safe for use by several threads.
+ */
+final class ProbeClient implements ServiceTraffic.Client {
+    /** The error of a request that could not be sent. */
+    static final String NO_INSTANCE = "no instance";
+
+    private static final int LONGEST_BODY = 200;
+    private static final int MOST_REDIRECTS = 5;
+    /** A {@code HealthCheckResponse} with the status {@code SERVING} in gRPC's framing. */
+    private static final byte[] SERVING = {0, 0, 0, 0, 2, 0x08, 1};
+
+    private final Call call;
+    private final Relay relay;
+    private final Supplier<Optional<Target>> nextTarget;
+    private final LongSupplier nanos;
+    private final OkHttpClient http;
+
+    ProbeClient(Call call, Relay relay, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
+        this.call = call;
+        this.relay = relay;
+        this.nextTarget = nextTarget;
+        this.nanos = nanos;
+        OkHttpClient.Builder builder = new OkHttpClient.Builder()
+                .proxy(Proxy.NO_PROXY)
+                .socketFactory(new Sockets(relay))
+                .callTimeout(timeout)
+                .readTimeout(timeout)
+                .fastFallback(false)
+                .followRedirects(false)
+                .retryOnConnectionFailure(false);
+        if (call.tls()) {
+            AnyCertificate trust = new AnyCertificate();
+            builder.sslSocketFactory(trust.sockets(), trust).hostnameVerifier((host, session) -> true);
+        } else if (call.protocol() == Probe.Protocol.GRPC) {
+            builder.protocols(List.of(Protocol.H2_PRIOR_KNOWLEDGE));
+        }
+        this.http = builder.build();
+    }
+
+    @Override
+    public String operation() {
+        return switch (call.protocol()) {
+            case HTTP -> call.method().toLowerCase(Locale.ROOT);
+            case GRPC -> "grpc-health";
+            case TCP -> "connect";
+        };
+    }
+
+    @Override
+    public Answered request(long start) {
+        Optional<Target> target = nextTarget.get();
+        if (target.isEmpty()) {
+            return new Answered("nobody", start, Duration.ZERO, "", Optional.of(NO_INSTANCE));
+        }
+        String body = "";
+        Optional<String> error = Optional.empty();
+        try {
+            body = send(target.get());
+        } catch (BadAnswer | Relay.FailedException e) {
+            error = Optional.ofNullable(e.getMessage());
+        } catch (InterruptedIOException e) {
+            error = Optional.of("timeout");
+        } catch (SSLException e) {
+            error = Optional.of("TLS failed");
+        } catch (IOException e) {
+            error = Optional.of("connection refused or closed");
+        }
+        return new Answered(target.get().toString(), start, Duration.ofNanos(nanos.getAsLong() - start), body, error);
+    }
+
+    /** Returns the beginning of a good answer. */
+    private String send(Target target) throws IOException {
+        if (call.protocol() == Probe.Protocol.TCP) {
+            try (Socket socket = relay.socket(Duration.ZERO)) {
+                socket.connect(target.socketAddress());
+                return "";
+            }
+        }
+        // A pool of its own: another client would share an HTTP/2 connection, and lose it when this one is done.
+        OkHttpClient client = http.newBuilder()
+                .connectionPool(new ConnectionPool())
+                .dns(name -> List.of(target.socketAddress().getAddress()))
+                .build();
+        HttpUrl root = new HttpUrl.Builder()
+                .scheme(call.tls() ? "https" : "http")
+                .host(call.serverName().isEmpty() ? target.address() : call.serverName())
+                .port(target.port())
+                .build();
+        try {
+            return call.protocol() == Probe.Protocol.GRPC
+                    ? askHealth(client, root)
+                    : ask(client, httpRequest(root), MOST_REDIRECTS);
+        } finally {
+            client.connectionPool().evictAll();
+        }
+    }
+
+    private Request httpRequest(HttpUrl root) {
+        Headers.Builder headers = new Headers.Builder();
+        call.headers().forEach((name, values) -> values.forEach(value -> headers.addUnsafeNonAscii(name, value)));
+        if (!call.body().isEmpty() && headers.get("Content-Type") == null) {
+            boolean isJson = call.body().startsWith("{") || call.body().startsWith("[");
+            headers.set("Content-Type", isJson ? "application/json" : "application/x-www-form-urlencoded");
+        }
+        boolean hasBody = !call.method().matches("GET|HEAD")
+                && (!call.body().isEmpty() || call.method().matches("POST|PUT|PATCH"));
+        return new Request.Builder()
+                .url(root.toString().replaceFirst("/$", "") + call.path())
+                .headers(headers.set("Connection", "close").build())
+                .method(call.method(), hasBody ? RequestBody.create(call.body().getBytes(UTF_8)) : null)
+                .build();
+    }
+
+    /** Follows redirects within the instance. One that leads elsewhere is a good answer. */
+    private static String ask(OkHttpClient client, Request request, int redirects) throws IOException {
+        HttpUrl next;
+        try (Response response = client.newCall(request).execute()) {
+            String body = response.peekBody(LONGEST_BODY).string();
+            // An answer that breaks off is a failure.
+            response.body().byteStream().transferTo(OutputStream.nullOutputStream());
+            if (response.code() >= 400 || (response.isRedirect() && redirects == 0)) {
+                throw new BadAnswer(Integer.toString(response.code()));
+            }
+            HttpUrl url = request.url();
+            next = response.isRedirect() ? url.resolve(requireNonNullElse(response.header("Location"), "")) : null;
+            if (next == null || !Objects.equals(next.resolve("/"), url.resolve("/"))) {
+                return body;
+            }
+        }
+        return ask(client, request.newBuilder().url(next).get().build(), redirects - 1);
+    }
+
+    /** Calls {@code grpc.health.v1.Health/Check}, whose request has one field: the service's name. */
+    private String askHealth(OkHttpClient client, HttpUrl root) throws IOException {
+        byte[] name = call.path().getBytes(UTF_8);
+        ByteArrayOutputStream message = new ByteArrayOutputStream();
+        if (name.length > 0) {
+            message.write(0x0a);
+            for (int rest = name.length; rest > 0; rest >>= 7) {
+                message.write((rest & 0x7f) | (rest > 0x7f ? 0x80 : 0));
+            }
+            message.writeBytes(name);
+        }
+        byte[] frame = ByteBuffer.allocate(5 + message.size())
+                .put((byte) 0)
+                .putInt(message.size())
+                .put(message.toByteArray())
+                .array();
+        Request request = new Request.Builder()
+                .url(root + "grpc.health.v1.Health/Check")
+                .header("TE", "trailers")
+                .post(RequestBody.create(frame, MediaType.get("application/grpc")))
+                .build();
+        try (Response response = client.newCall(request).execute()) {
+            if (!Arrays.equals(response.peekBody(LONGEST_BODY).bytes(), SERVING)) {
+                throw new BadAnswer("not serving");
+            }
+            return "SERVING";
+        }
+    }
+
+    /** The service answered, but not well; the message says how. */
+    private static final class BadAnswer extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        BadAnswer(String how) {
+            super(how);
+        }
+    }
+
+    /** OkHttp asks only for sockets that are not connected yet. */
+    private static final class Sockets extends SocketFactory {
+        private final Relay relay;
+
+        Sockets(Relay relay) {
+            this.relay = relay;
+        }
+
+        @Override
+        public Socket createSocket() {
+            return relay.socket(Duration.ZERO);
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress localHost, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private static final class AnyCertificate implements X509TrustManager {
+        SSLSocketFactory sockets() {
+            try {
+                SSLContext context = SSLContext.getInstance("TLS");
+                context.init(null, new TrustManager[] {this}, null);
+                return context.getSocketFactory();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("This Java has no TLS", e);
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.nonet.scenarios.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nonet.observe.Judged;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.ClusterTrial.Ending;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TrialResultTest {
+    /** {@code UNCHECKED} stands for a job that came back, not checked. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            PASSED PASSED,       , PASSED
+            PASSED UNCHECKED,    , PASSED
+            UNCHECKED UNCHECKED, , INCONCLUSIVE
+            PASSED VACUOUS,      , INCONCLUSIVE
+            INCONCLUSIVE FAILED, , FAILED
+            '',                  , VACUOUS
+            '',            FAILED, FAILED
+            PASSED,        FAILED, INCONCLUSIVE
+            PASSED,  INCONCLUSIVE, INCONCLUSIVE
+            """)
+    void saysYesOnlyIfSomethingWasAskedAndNothingIsUnknown(String results, Verdict ending, Verdict verdict) {
+        TrialResult result = TrialResult.of(
+                Stream.of(results.split(" ", -1))
+                        .filter(word -> !word.isEmpty())
+                        .map(TrialResultTest::tried)
+                        .toList(),
+                Stream.ofNullable(ending)
+                        .map(early -> new Ending(early, "because"))
+                        .toList(),
+                List.of());
+
+        assertThat(result.verdict()).isEqualTo(verdict);
+        if (verdict != Verdict.PASSED) {
+            assertThatThrownBy(result::requireSurvived)
+                    .isInstanceOf(AssertionError.class)
+                    .isInstanceOfSatisfying(
+                            Judged.class, error -> assertThat(error.verdict()).isEqualTo(verdict));
+        }
+    }
+
+    private static JobTried tried(String word) {
+        boolean unchecked = word.equals("UNCHECKED");
+        List<Finding> findings = unchecked ? List.of(Findings.note(Finding.NOT_CHECKED, "")) : List.of();
+        return new JobTried(
+                "killed-task",
+                unchecked ? Verdict.INCONCLUSIVE : Verdict.valueOf(word),
+                "because",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(new Details("job", "file", List.of(), List.of(), findings, List.of())));
+    }
+}
