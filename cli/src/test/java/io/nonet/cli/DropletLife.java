@@ -131,6 +131,14 @@ record DropletLife(TestingCommands nonet, String name) {
         assertThat(judged.text()).contains(results);
     }
 
+    /** Requests reach the job through a droplet, since there is no container beside the cluster. */
+    void triesAJob() {
+        Path job = Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath();
+        TestingCommands.Ended tried =
+                nonet.run(SCENARIOS, "try " + job + " --against drained-client --cluster " + name);
+        assertThat(tried.exit()).as(tried.text()).isEqualTo(ExitCode.OK);
+    }
+
     void refusesScenarioWithContainers() {
         TestingCommands.Ended refused = nonet.run(SHORT, "scenario run artifacts --cluster " + name);
         assertThat(refused.exit()).as(refused.text()).isEqualTo(ExitCode.UNUSABLE);
