@@ -131,6 +131,11 @@ public final class TryCommand extends CliCommand {
         Topology topology = topology();
         ScenarioSettings.logNoFailures();
         int clusters = Math.min(parallel, disturbances.size());
+        int processors = Runtime.getRuntime().availableProcessors();
+        if (clusters > processors) {
+            warn(List.of(clusters + " clusters on " + HumanText.count(processors, "processor")
+                    + " may be so slow that requests to a sound job fail. Repeat a failure without --parallel."));
+        }
         Ended ended =
                 new TrialRunner(context, topology, settings.cluster(), clusters, seed, repeatCommand(seed)).run(trial);
         String job = files.get(0).toString();
