@@ -66,6 +66,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *   <li><b>Failures:</b> without a container engine all tests fail at once, for the same reason; none is skipped.
  * </ul>
  *
+ * <p>It does not read {@code nonet.yaml}, as the commands do: a test gets the same cluster in whatever folder it runs. To share that file
+ * with the commands, name it in {@link NonetTest#config}.
+ *
  * <p>System properties:
  *
  * <ul>
@@ -223,8 +226,11 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
         Set<Agent> chosen = EnumSet.noneOf(Agent.class);
         annotation.filter(found -> !found.consul().isEmpty()).ifPresent(found -> chosen.add(Agent.CONSUL));
         annotation.filter(found -> !found.nomad().isEmpty()).ifPresent(found -> chosen.add(Agent.NOMAD));
+        // The command nonet scenario run has applied its topology file and its options already.
+        Topology given = context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(Topology.class))
+                .get(test, Topology.class);
         return new ClusterRequest(
-                settings.withVersions(test, request.topology(), chosen),
+                given == null ? settings.withVersions(test, request.topology(), chosen) : given,
                 request.fresh(),
                 request.moreServers(),
                 settings.keep().orElse(request.keep()));

@@ -1,9 +1,11 @@
 package io.nonet.cli.command;
 
 import io.nonet.topology.Topology;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,6 +18,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings({"UnusedVariable", "NullAway.Init"})
 public abstract class CliCommand implements Callable<Integer> {
     public static final String DEBUG = "--debug";
+    public static final String NO_CONFIG = "--no-config";
 
     /** Set by {@link #toCommandLine}. */
     protected CliContext context;
@@ -74,10 +77,16 @@ public abstract class CliCommand implements Callable<Integer> {
     public abstract static class ClusterCommand extends CliCommand {
         public static final String DEFAULT_NAME = "nonet";
 
-        @Option(names = "--name", paramLabel = "NAME", description = "The cluster's name. Default: ${DEFAULT-VALUE}.")
-        private String name = DEFAULT_NAME;
+        @Option(
+                names = "--name",
+                paramLabel = "NAME",
+                description = "The cluster's name. Default: the name in nonet.yaml, else nonet.")
+        private @Nullable String name;
 
         protected final String name() {
+            if (name == null) {
+                name = isGiven(NO_CONFIG) ? DEFAULT_NAME : DefaultTopologyFile.clusterName(context.workingDirectory());
+            }
             return requireValid(name);
         }
 
@@ -86,9 +95,13 @@ public abstract class CliCommand implements Callable<Integer> {
             return Topology.builder().name(name).build().name();
         }
 
-        /** The option that selects a cluster, with a space before it: {@code  --name other}; empty for the default name. */
+        /**
+         * The option that selects a cluster in a command that the user types next, with a space before it: {@code  --name other}. Empty for
+         * the default name, unless a {@code nonet.yaml} in this process's folder would choose another cluster.
+         */
         public static String nameOption(String name) {
-            return name.equals(DEFAULT_NAME) ? "" : " --name " + name;
+            boolean isImplied = name.equals(DEFAULT_NAME) && name.equals(DefaultTopologyFile.clusterName(Path.of("")));
+            return isImplied ? "" : " --name " + name;
         }
     }
 

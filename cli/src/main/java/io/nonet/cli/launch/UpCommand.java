@@ -15,14 +15,12 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
-import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,11 +31,11 @@ import picocli.CommandLine.Option;
         header = "Launch a cluster and wait until it is ready.",
         description = {
             "Launches a cluster and returns when it is ready: three Consul servers, three Nomad servers"
-                    + " and three Nomad clients, or the nodes of a topology file.",
+                    + " and three Nomad clients, or the nodes of a topology file. Without --config that is nonet.yaml in this folder, if there is one.",
             "Ctrl-C removes everything created so far.",
             "On DigitalOcean it shows the price and asks before it creates anything that costs money."
                     + " Droplets cost money until nonet down, or nonet sweep --on digitalocean after they have"
-                    + " expired; they do not end by themselves."
+                    + " expired; they do not end by themselves. There --binaries takes download (the default: each droplet downloads the official releases and checks their checksums) or upload (the programs of this computer's machine image)."
         },
         footer = {
             "  ./nonet up",
@@ -53,9 +51,6 @@ public final class UpCommand extends CliCommand {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST_LIFETIME = Duration.ofDays(3650);
     private static final Duration LONGEST_WAIT = Duration.ofDays(1);
-
-    @Option(names = "--config", paramLabel = "FILE", description = "A topology file (YAML). Default: nine nodes.")
-    private @Nullable Path config;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The cluster's name. Default: the file's, else nonet.")
     private @Nullable String name;
@@ -106,16 +101,7 @@ public final class UpCommand extends CliCommand {
     private boolean dashboard;
 
     @Mixin
-    private final VersionOptions versions = new VersionOptions();
-
-    @Option(
-            names = "--binaries",
-            paramLabel = "DIR",
-            description = "A folder with your own consul program, nomad program or both, built for Linux. On"
-                    + " DigitalOcean use download (each droplet downloads the official releases and checks their"
-                    + " checksums) or upload (the programs of this computer's machine image). Default there:"
-                    + " download.")
-    private @Nullable String binaries;
+    private final TopologyOptions options = new TopologyOptions();
 
     @Mixin
     private final ProviderOption provider = new ProviderOption();
@@ -128,11 +114,12 @@ public final class UpCommand extends CliCommand {
         require("--ttl", lifetime, LONGEST_LIFETIME);
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
-        versions.useOwnPrograms(ownPrograms(), context);
-        Topology topology = versions.applyTo(topology());
+        boolean upload = options.binaries().filter("upload"::equalsIgnoreCase).isPresent();
+        checkBinaries();
+        Topology topology = topology();
         warn(Release.warnings(topology));
         if (provider.isCloud()) {
-            launchOnDigitalOcean(topology);
+            launchOnDigitalOcean(topology, upload);
         } else {
             launchOnDocker(topology);
         }
@@ -143,25 +130,24 @@ public final class UpCommand extends CliCommand {
         return ExitCode.OK;
     }
 
-    /** The folder in {@code --binaries}; empty without it, and on DigitalOcean, where the option takes a word. */
-    private Optional<String> ownPrograms() {
-        if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
-            provider.requireCloudFor("--binaries");
-            return Optional.empty();
-        }
-        if (binaries != null && provider.isCloud()) {
-            throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
-        }
-        return Optional.ofNullable(binaries);
+    /** {@code --binaries} takes a folder on Docker, and a word on DigitalOcean. */
+    private void checkBinaries() {
+        options.binaries().ifPresent(binaries -> {
+            if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
+                provider.requireCloudFor("--binaries");
+                options.ignoreBinaries();
+            } else if (provider.isCloud()) {
+                throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
+            }
+        });
     }
 
-    /** The topology of all options but those for versions. */
+    private String repeatCommand(Topology topology) {
+        return (typedCommandLine() + " " + HumanText.commandLine(options.untypedWords(topology))).strip();
+    }
+
     private Topology topology() {
-        Path file = config;
-        Topology topology = file == null
-                ? Topology.nineNodes()
-                : TopologyFile.parse(
-                        file.toString(), InputFile.text(file), named -> InputFile.text(file.resolveSibling(named)));
+        Topology topology = options.topology(context);
         TopologyBuilder builder = topology.toBuilder().name(name == null ? topology.name() : name);
         Map.of(Agent.CONSUL, consulConfig, Agent.NOMAD, nomadConfig)
                 .forEach((agent, files) -> files.forEach(given -> builder.configuration(
@@ -179,19 +165,18 @@ public final class UpCommand extends CliCommand {
         }
         context.buildNonDefaultImages(topology);
         warn(context.engine().get().warnings(topology));
-        Launch.onDocker(context, topology, lifetime, limit, keep, typedCommandLine())
+        Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology))
                 .run(this::report);
     }
 
-    private void launchOnDigitalOcean(Topology topology) {
+    private void launchOnDigitalOcean(Topology topology, boolean upload) {
         Duration chosen = isGiven("--ttl") ? lifetime : CloudLaunch.DEFAULT_LIFETIME;
-        boolean upload = "upload".equalsIgnoreCase(binaries);
         Quote quote = cloud.quote(context, topology, chosen, upload);
         if (cloud.dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));
         } else {
             context.droplets().requireFreeName(topology.name());
-            cloud.accept(context, quote, upload, limit, keep, typedCommandLine())
+            cloud.accept(context, quote, upload, limit, keep, repeatCommand(topology))
                     .run(this::report);
         }
     }

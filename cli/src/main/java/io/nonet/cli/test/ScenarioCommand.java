@@ -6,7 +6,7 @@ import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
-import io.nonet.cli.launch.VersionOptions;
+import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.VersionCheck;
@@ -22,6 +22,7 @@ import io.nonet.topology.Versions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,7 @@ public final class ScenarioCommand extends CliCommand {
                 "Runs each scenario on a new cluster, which is removed afterwards; scenarios that need the"
                         + " same nodes share one. Each test leaves a folder under runs/ with everything that was"
                         + " recorded.",
+                "A topology file, by default nonet.yaml in this folder, gives all scenarios its versions and the agents' configuration. Only own-job with --job and leader-election also run on its nodes.",
                 "With --cluster they run on an existing cluster from nonet up. It is reset before each test"
                         + " and at the end: ALL JOBS, KEYS, SESSIONS AND SERVICES IN IT ARE REMOVED. It must have"
                         + " exactly the nodes that nonet scenario list names (more servers if moreServers is true in"
@@ -188,13 +190,7 @@ public final class ScenarioCommand extends CliCommand {
         private @Nullable String to;
 
         @Mixin
-        private final VersionOptions versions = new VersionOptions();
-
-        @Option(
-                names = "--binaries",
-                paramLabel = "DIR",
-                description = "A folder with your own consul program, nomad program or both, built for Linux.")
-        private @Nullable String binaries;
+        private final TopologyOptions options = new TopologyOptions();
 
         @Override
         public Integer call() {
@@ -222,31 +218,31 @@ public final class ScenarioCommand extends CliCommand {
                 throw wrong("--from, --to: expected with --system consul or --system nomad");
             }
             Optional<String> cluster = settings.cluster();
+            Map<String, Topology> topologies = new LinkedHashMap<>();
+            Map<String, List<String>> words = new LinkedHashMap<>();
             if (cluster.isEmpty()) {
-                buildImages(chosen);
-            } else if (versions.areGiven() || binaries != null) {
-                throw wrong("--consul, --nomad, --binaries: expected without --cluster, since that cluster has its"
-                        + " versions");
+                buildImages(chosen, topologies);
+                topologies.forEach((name, topology) -> words.put(name, options.words(topology)));
             } else {
+                options.requireNoneWith("--cluster");
                 Topology found = context.open(cluster.get()).topology();
                 chosen.forEach(scenario -> scenario.requireFit(found));
                 warn(Release.warnings(found));
             }
-            settings.apply(context.workingDirectory(), ownJob, versions, keep);
+            settings.apply(context.workingDirectory(), ownJob, words, keep);
             Map<String, String> tags = Map.of();
             if (system != null) {
                 applyUpgrade(system);
                 tags = Map.of(ROLLING_UPGRADE, system.label());
             }
-            return new ScenarioRunner(context, chosen, repeat, cluster, tags).run();
+            return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();
         }
 
         /** Checks that the scenarios support the chosen versions, and builds the machine images of these. */
-        private void buildImages(List<ScenarioDescription> chosen) {
-            versions.useOwnPrograms(Optional.ofNullable(binaries), context);
+        private void buildImages(List<ScenarioDescription> chosen, Map<String, Topology> topologies) {
             Set<String> warnings = new LinkedHashSet<>();
             for (ScenarioDescription scenario : chosen) {
-                if (versions.areGiven() && !scenario.topology().versions().equals(Versions.DEFAULT)) {
+                if (options.areGiven() && !scenario.topology().versions().equals(Versions.DEFAULT)) {
                     throw wrong("--consul, --nomad: scenario " + scenario.name() + " sets its own versions: "
                             + scenario.needs());
                 }
@@ -254,7 +250,8 @@ public final class ScenarioCommand extends CliCommand {
                     upgradeTopologies(scenario.topology()).forEach(context::buildNonDefaultImages);
                     continue;
                 }
-                Topology topology = versions.applyTo(scenario.topology());
+                Topology topology = new ScenarioTopology(context, options, job != null).of(scenario);
+                topologies.put(scenario.name(), topology);
                 scenario.requireVersions(topology);
                 context.buildNonDefaultImages(topology);
                 warnings.addAll(Release.warnings(topology));

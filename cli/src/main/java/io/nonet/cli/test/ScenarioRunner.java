@@ -16,6 +16,7 @@ import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.ObservationListener;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.UnusableFolderException;
+import io.nonet.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -46,6 +47,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  *
  * @param repeat how often to run all of them
  * @param cluster the existing cluster to run on; empty to launch new ones
+ * @param topologies the clusters to launch, by the scenario's name; without one, a scenario has that of its annotation
  * @param tags for scenarios of which only some tests run: the JUnit tag of these tests, by the scenario's name
  */
 record ScenarioRunner(
@@ -53,6 +55,7 @@ record ScenarioRunner(
         List<ScenarioDescription> scenarios,
         int repeat,
         Optional<String> cluster,
+        Map<String, Topology> topologies,
         Map<String, String> tags) {
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
     int run() {
@@ -93,6 +96,10 @@ record ScenarioRunner(
         return TestInterrupt.guard(context, cluster, progress.lines, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
+                for (ScenarioDescription scenario : scenarios) {
+                    Optional.ofNullable(topologies.get(scenario.name())).ifPresent(topology -> session.getStore()
+                            .put(Namespace.create(Topology.class), scenario.test(), topology));
+                }
                 runAll(session.getLauncher(), progress);
             }
             return progress.outcomes();

@@ -3,10 +3,8 @@ package io.nonet.cli.test;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.launch.VersionOptions;
 import io.nonet.cluster.Keep;
 import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.topology.Agent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,10 +122,12 @@ final class ScenarioSettings extends CommandOptions {
         return Optional.ofNullable(seed);
     }
 
-    void apply(Path workingDirectory, Optional<OwnJob> job, VersionOptions versions, Keep keep) {
+    /** @param options for each scenario, by its name, the other options that repeat it */
+    void apply(Path workingDirectory, Optional<OwnJob> job, Map<String, List<String>> options, Keep keep) {
         String repeat = "./nonet scenario run {scenario} --seed {seed}"
-                + cluster().map(name -> " --cluster " + name).orElse("")
-                + (versions.areGiven() ? " " + HumanText.commandLine(versions.words()) : "");
+                + cluster().map(name -> " --cluster " + name).orElse("");
+        options.forEach((scenario, words) ->
+                System.setProperty("nonet.repeat." + scenario, (repeat + " " + HumanText.commandLine(words)).strip()));
         System.setProperty("nonet.runs", workingDirectory.resolve("runs").toString());
         System.setProperty("nonet.keep", HumanText.word(keep));
         System.setProperty("nonet.repeat", repeat);
@@ -136,14 +136,11 @@ final class ScenarioSettings extends CommandOptions {
         logNoFailures();
         cluster().ifPresent(name -> System.setProperty("nonet.cluster", name));
         job.ifPresent(own -> {
-            System.setProperty("nonet.repeat." + OWN_JOB, repeat + " --job " + HumanText.commandLine(own.words()));
+            String property = "nonet.repeat." + OWN_JOB;
+            System.setProperty(
+                    property, System.getProperty(property, repeat) + " --job " + HumanText.commandLine(own.words()));
             System.getProperties().putAll(own.properties());
         });
-        for (Agent agent : Agent.values()) {
-            if (!versions.of(agent).isEmpty()) {
-                System.setProperty("nonet." + agent.label(), String.join(",", versions.of(agent)));
-            }
-        }
         if (seed != null) {
             System.setProperty("nonet.seed", seed.toString());
         }

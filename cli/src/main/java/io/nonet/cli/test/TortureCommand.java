@@ -13,7 +13,7 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
-import io.nonet.cli.launch.VersionOptions;
+import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
             "With --workload several clients, each on its own agent, use the cluster during the faults."
                     + " What they saw is checked against the guarantees of Consul and Nomad; see"
                     + " docs/consistency.md.",
-            "With --consul or --nomad it launches nine nodes of these versions, and removes them afterwards.",
+            "With --config, --consul, --nomad or --binaries it launches a cluster as nonet up does, and removes it afterwards.",
             "Exit codes: 0 if every fault took effect and was healed, the cluster became ready, clients saw no"
                     + " violation and the check succeeded; 2 if inconclusive: a fault had no effect or could not be"
                     + " injected, there were too few requests, or the check for violations was undecided; otherwise"
@@ -131,7 +131,7 @@ public final class TortureCommand extends ClusterCommand {
     private boolean shrink;
 
     @Mixin
-    private final VersionOptions versions = new VersionOptions();
+    private final TopologyOptions options = new TopologyOptions();
 
     @Override
     public Integer call() {
@@ -147,7 +147,7 @@ public final class TortureCommand extends ClusterCommand {
             schedule(Topology.nineNodes());
         }
         Topology topology =
-                versions.areGiven() ? newTopology() : context.open(name()).topology();
+                options.areGiven() ? newTopology() : context.open(name()).topology();
         Schedule schedule = schedule(topology);
         terminal.print("seed: " + schedule.seed());
         if (save != null) {
@@ -157,17 +157,17 @@ public final class TortureCommand extends ClusterCommand {
             TortureOutcome.plan(schedule).forEach(terminal::print);
             return ExitCode.OK;
         }
-        return versions.areGiven() ? launchAndTorture(topology, schedule) : torture(name(), schedule);
+        return options.areGiven() ? launchAndTorture(topology, schedule) : torture(name(), schedule);
     }
 
-    /** Nine nodes of the chosen versions, with a random name. */
+    /** The chosen topology, with a random name. */
     private Topology newTopology() {
         if (isGiven("--name")) {
-            throw wrong("--consul, --nomad: expected without --name, since they launch a new cluster");
+            options.requireNoneWith("--name");
         }
         String name =
                 "torture-" + Integer.toHexString(ThreadLocalRandom.current().nextInt(NAMES));
-        return versions.applyTo(Topology.builder().name(name).build());
+        return options.temporary(name, context);
     }
 
     private int launchAndTorture(Topology topology, Schedule schedule) {
@@ -260,7 +260,7 @@ public final class TortureCommand extends ClusterCommand {
             FaultyCluster.requireNoFaults(cluster);
             // Earlier problems would be blamed on the schedule.
             cluster.readiness().await(READY_BEFORE);
-            String command = repeatCommand(name, scheduleOptions());
+            String command = repeatCommand(cluster, scheduleOptions());
             RunRecord record = RunRecord.start(
                     context.workingDirectory().resolve("runs"),
                     "torture " + name,
@@ -285,7 +285,7 @@ public final class TortureCommand extends ClusterCommand {
     private int run(RunRecord record, Cluster cluster, Schedule schedule) {
         // A cluster that was launched for this run is removed afterwards, so it need not be healed.
         Optional<String> heal =
-                versions.areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
+                options.areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
         try (TortureRunner runner = new TortureRunner(context, cluster, record, workload, check, heal)) {
             TortureOutcome outcome = runner.run(schedule);
             if (outcome.verdict() == Verdict.FAILED) {
@@ -294,7 +294,7 @@ public final class TortureCommand extends ClusterCommand {
             if (shrink && outcome.failure().isPresent()) {
                 runner.shrink(outcome)
                         .ifPresent(smaller -> terminal.print(
-                                "run it: " + repeatCommand(cluster.name(), List.of("--schedule", smaller.toString()))));
+                                "run it: " + repeatCommand(cluster, List.of("--schedule", smaller.toString()))));
             }
             runner.handler.blockIfEnding();
             Verdict verdict = outcome.verdict();
@@ -308,15 +308,16 @@ public final class TortureCommand extends ClusterCommand {
     }
 
     /** The command line that runs the schedule of these options in the same way. {@link #typedCommandLine} may lack the seed. */
-    private String repeatCommand(String name, List<String> schedule) {
+    private String repeatCommand(Cluster cluster, List<String> schedule) {
         List<String> words = new ArrayList<>(List.of("./nonet", "torture"));
         if (workload != null) {
             words.addAll(List.of("--workload", workload.word()));
         }
         words.addAll(schedule);
-        words.addAll(versions.words());
-        if (!versions.areGiven() && !name.equals(DEFAULT_NAME)) {
-            words.addAll(List.of("--name", name));
+        if (options.areGiven()) {
+            words.addAll(options.words(cluster.topology()));
+        } else if (!nameOption(cluster.name()).isEmpty()) {
+            words.addAll(List.of("--name", cluster.name()));
         }
         if (check != null) {
             words.addAll(List.of("--check", check));

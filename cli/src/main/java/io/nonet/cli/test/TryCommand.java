@@ -5,7 +5,7 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
-import io.nonet.cli.launch.VersionOptions;
+import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cli.test.TrialRunner.Ended;
 import io.nonet.cluster.Cluster;
@@ -14,6 +14,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,14 +122,14 @@ public final class TryCommand extends CliCommand {
     private final ScenarioSettings settings = new ScenarioSettings();
 
     @Mixin
-    private final VersionOptions versions = new VersionOptions();
+    private final TopologyOptions options = new TopologyOptions();
 
     @Override
     public Integer call() {
         List<Disturbance> disturbances = Disturbance.chosen(against);
         long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
         Trial trial = trial().against(disturbances).seed(seed);
-        Topology topology = topology();
+        Topology topology = topology(disturbances);
         ScenarioSettings.logNoFailures();
         int clusters = Math.min(parallel, disturbances.size());
         int processors = Runtime.getRuntime().availableProcessors();
@@ -136,8 +137,9 @@ public final class TryCommand extends CliCommand {
             warn(List.of(clusters + " clusters on " + HumanText.count(processors, "processor")
                     + " may be so slow that requests to a sound job fail. Repeat a failure without --parallel."));
         }
-        Ended ended =
-                new TrialRunner(context, topology, settings.cluster(), clusters, seed, repeatCommand(seed)).run(trial);
+        Ended ended = new TrialRunner(
+                        context, topology, settings.cluster(), clusters, seed, repeatCommand(seed, topology))
+                .run(trial);
         String job = files.get(0).toString();
         Optional<Path> page = ScenarioRunner.report(context, "nonet try " + job, ended.folders())
                 .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
@@ -185,20 +187,19 @@ public final class TryCommand extends CliCommand {
     }
 
     /** The clusters to launch, once their images are built; or what the running one must have, once that is checked. */
-    private Topology topology() {
+    private Topology topology(List<Disturbance> disturbances) {
         if (parallel < 1 || parallel > MOST_CLUSTERS) {
             throw wrong("--parallel: expected a number from 1 to " + MOST_CLUSTERS + ", found " + parallel);
         }
         ScenarioDescription scenario = ShippedScenarios.find().named(SCENARIO).orElseThrow();
         Optional<String> cluster = settings.cluster();
         if (cluster.isEmpty()) {
-            Topology topology = versions.applyTo(scenario.topology());
+            Topology topology = options.temporary(scenario.topology().name(), context);
+            requireEnoughNodes(topology, disturbances);
             context.buildNonDefaultImages(topology);
             return topology;
         }
-        if (versions.areGiven()) {
-            throw wrong("--consul, --nomad: expected without --cluster, since that cluster has its versions");
-        }
+        options.requireNoneWith("--cluster");
         if (parallel > 1) {
             throw wrong("--parallel: expected without --cluster, since it launches its clusters");
         }
@@ -208,8 +209,38 @@ public final class TryCommand extends CliCommand {
         return scenario.topology();
     }
 
+    /** A topology file may have too few nodes. That would show only after minutes, and look like the fault of the job. */
+    private void requireEnoughNodes(Topology topology, List<Disturbance> disturbances) {
+        String file = options.fileName(context).orElse("the topology");
+        if (topology.nomadClients().isEmpty()) {
+            throw wrong(file
+                    + " has no Nomad client to run a job on. Raise nomad-clients, or use --no-config for nine nodes.");
+        }
+        List<String> problems = disturbances.stream()
+                .flatMap(one -> lack(topology, one).map(nodes -> one.label() + " needs " + nodes).stream())
+                .toList();
+        if (!problems.isEmpty()) {
+            throw wrong(file + " has too few nodes: " + String.join(", ", problems)
+                    + ".\n  Add nodes, choose other disturbances with --against, or use --no-config for nine nodes.");
+        }
+    }
+
+    /** The nodes that a disturbance needs, unless the topology has them: a client to move to, or servers that elect another leader. */
+    private static Optional<String> lack(Topology topology, Disturbance disturbance) {
+        return switch (disturbance) {
+            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT -> lack(topology, Role.NOMAD_CLIENT, 2);
+            case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK -> lack(topology, Role.CONSUL_SERVER, 3);
+            case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> lack(Topology topology, Role role, int least) {
+        return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
+    }
+
     /** The command line for the run file. An ellipsis replaces values that may be secret. */
-    private String repeatCommand(long seed) {
+    private String repeatCommand(long seed, Topology topology) {
         List<String> words = new ArrayList<>();
         files.forEach(file -> words.add(context.workingDirectory().resolve(file).toString()));
         words.addAll(settings.jobOptions());
@@ -224,7 +255,7 @@ public final class TryCommand extends CliCommand {
         Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
         Optional.of(parallel).filter(number -> number > 1).ifPresent(number -> add.accept("--parallel", number));
         settings.cluster().ifPresent(name -> add.accept("--cluster", name));
-        words.addAll(versions.words());
+        words.addAll(options.words(topology));
         return "./nonet try " + HumanText.commandLine(words);
     }
 

@@ -2,12 +2,12 @@ package io.nonet.cli.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.launch.VersionOptions;
 import io.nonet.cli.test.ScenarioCommand.ScenarioRunCommand;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
 import io.nonet.topology.Agent;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,7 @@ class ScenarioSettingsTest {
                 .apply(
                         Path.of("/work"),
                         Optional.of(new ScenarioSettings().of(Path.of("/my jobs/it's.nomad"))),
-                        new VersionOptions(),
+                        Map.of(),
                         Keep.NEVER);
 
         assertThat(System.getProperty("nonet.repeat"))
@@ -50,7 +50,7 @@ class ScenarioSettingsTest {
                         "--key=shop/level=secret")
                 .of(Path.of("/web.nomad"));
 
-        new ScenarioSettings().apply(Path.of("/work"), Optional.of(job), new VersionOptions(), Keep.NEVER);
+        new ScenarioSettings().apply(Path.of("/work"), Optional.of(job), Map.of(), Keep.NEVER);
 
         assertThat(System.getProperty("nonet.job.var.password")).isEqualTo("secret");
         assertThat(System.getProperty("nonet.job.var-file.00")).isEqualTo("/b.hcl");
@@ -62,7 +62,7 @@ class ScenarioSettingsTest {
 
     @Test
     void withoutAJobFileAllScenariosAreRepeatedInTheSameWay() {
-        new ScenarioSettings().apply(Path.of("/work"), Optional.empty(), new VersionOptions(), Keep.ON_FAILURE);
+        new ScenarioSettings().apply(Path.of("/work"), Optional.empty(), Map.of(), Keep.ON_FAILURE);
 
         assertThat(System.getProperty("nonet.repeat")).isEqualTo("./nonet scenario run {scenario} --seed {seed}");
         assertThat(System.getProperty("nonet.repeat.own-job")).isNull();

@@ -93,6 +93,16 @@ public final class TopologyFile {
         return new TopologyFile(fileName, yaml).read(files);
     }
 
+    /**
+     * The keys that a file sets, each with its parents, such as {@code versions} and {@code versions.nomad}. They tell a value that the file
+     * states from the same value by default. Parameters and errors are those of {@link #parse(String, String, UnaryOperator)}.
+     */
+    public static Set<String> keys(String fileName, String yaml, UnaryOperator<String> files) {
+        TopologyFile file = new TopologyFile(fileName, yaml);
+        file.read(files);
+        return Set.copyOf(file.values.keySet());
+    }
+
     private Topology read(UnaryOperator<String> files) {
         TopologyBuilder builder = Topology.builder();
         Map<String, Value> versions = new LinkedHashMap<>();

@@ -1,0 +1,319 @@
+package io.nonet.cli.launch;
+
+import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.CliCommand.CommandOptions;
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.DefaultTopologyFile;
+import io.nonet.cli.command.InputFile;
+import io.nonet.cluster.VersionCheck;
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.NodeVersion;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.Versions;
+import io.nonet.topology.file.TopologyFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of all commands that launch a cluster. They choose a topology file, by default {@code nonet.yaml} in the working directory,
+ * and versions that override the file's.
+ *
+ * <p>The first method that needs the file reads it, and says so on standard error if it is the default one. It also builds the image for
+ * {@code --binaries}. Such a method throws an exception with exit code 64 if the file or an option is wrong.
+ */
+public final class TopologyOptions extends CommandOptions {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A topology file (YAML). Default: nonet.yaml in this folder, if there is one.")
+    private @Nullable Path config;
+
+    @Option(names = CliCommand.NO_CONFIG, description = "Ignore nonet.yaml.")
+    private boolean noConfig;
+
+    @Option(
+            names = "--consul",
+            paramLabel = "[WHERE=]VERSION",
+            description = "The version of Consul, such as 1.15.4. Put a role or a node before it to set only theirs,"
+                    + " such as consul-1=1.15.4. Repeatable. Default: as in the topology file, if there is one, else"
+                    + " the default version.")
+    private List<String> consul = new ArrayList<>();
+
+    @Option(names = "--nomad", paramLabel = "[WHERE=]VERSION", description = "The version of Nomad; see --consul.")
+    private List<String> nomad = new ArrayList<>();
+
+    @Option(
+            names = "--binaries",
+            paramLabel = "DIR",
+            description = "A folder with your own consul program, nomad program or both, built for Linux.")
+    private @Nullable String binaries;
+
+    private boolean isRead;
+    private Optional<ReadFile> file = Optional.empty();
+    /** The versions of the image that was built for {@code --binaries}. */
+    private Optional<Versions> own = Optional.empty();
+
+    /**
+     * A topology file.
+     *
+     * @param name for messages
+     * @param keys those that it sets
+     */
+    private record ReadFile(Path path, String name, Topology topology, Set<String> keys) {}
+
+    /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */
+    public boolean areGiven() {
+        return config != null || binaries != null || !consul.isEmpty() || !nomad.isEmpty();
+    }
+
+    /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
+    public void requireNoneWith(String option) {
+        if (areGiven()) {
+            throw wrong("--config, --consul, --nomad, --binaries: expected without " + option
+                    + ", since that cluster has its nodes and versions");
+        }
+    }
+
+    /** The value of {@code --binaries}. */
+    public Optional<String> binaries() {
+        return Optional.ofNullable(binaries);
+    }
+
+    /** For {@code up} on DigitalOcean, where {@code --binaries} takes a word instead of a folder. */
+    void ignoreBinaries() {
+        binaries = null;
+    }
+
+    /** The name of the topology file, for messages; empty if none is used. */
+    public Optional<String> fileName(CliContext context) {
+        return read(context).map(ReadFile::name);
+    }
+
+    /** The topology as the file has it, without the options; empty if no file is used. */
+    public Optional<Topology> inFile(CliContext context) {
+        return read(context).map(ReadFile::topology);
+    }
+
+    /** Whether the file or an option chooses a version of this agent, even if that is the default version. */
+    public boolean chooses(Agent agent, CliContext context) {
+        return read(context)
+                        .filter(found -> found.keys().contains("versions." + agent.label()))
+                        .isPresent()
+                || !versions(agent).isEmpty();
+    }
+
+    /**
+     * The topology to launch: the file's, else nine nodes, with the versions of the options.
+     *
+     * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
+     */
+    public Topology topology(CliContext context) {
+        return usable(withOptions(inFile(context).orElseGet(Topology::nineNodes)));
+    }
+
+    /**
+     * Like {@link #topology}, for a cluster that a command launches for itself. It can run beside the one of {@code nonet up}, since it has
+     * neither the file's name nor its subnet.
+     */
+    public Topology temporary(String name, CliContext context) {
+        Topology chosen = topology(context);
+        return new Topology(
+                name,
+                chosen.datacenter(),
+                chosen.region(),
+                Optional.empty(),
+                chosen.nodes(),
+                chosen.versions(),
+                chosen.raftMultiplier(),
+                chosen.drivers(),
+                chosen.configuration(),
+                chosen.nodeVersions());
+    }
+
+    /**
+     * The nodes that a test needs, with the versions and the agents' configuration of the file, and the versions of the options. An agent
+     * for which nothing is {@linkplain #chooses chosen} keeps its version.
+     *
+     * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
+     */
+    public Topology applyTo(Topology needed, CliContext context) {
+        return usable(
+                withOptions(read(context).map(found -> withFile(needed, found)).orElse(needed)));
+    }
+
+    /**
+     * The options that launch this topology again, as words of a command line. They name the file's versions, too, since the file may
+     * change.
+     *
+     * @param launched what another method has returned
+     */
+    public List<String> words(Topology launched) {
+        List<String> words = new ArrayList<>(noConfig ? List.of(CliCommand.NO_CONFIG) : List.of());
+        file.ifPresent(found -> words.addAll(List.of("--config", found.path().toString())));
+        for (Agent agent : Agent.values()) {
+            words.addAll(words(agent, file.isPresent() ? versions(agent, launched) : versions(agent)));
+        }
+        return words;
+    }
+
+    /** What the typed command line needs in addition to launch this topology again, even if the file changes. */
+    List<String> untypedWords(Topology launched) {
+        if (file.isEmpty()) {
+            return List.of();
+        }
+        List<String> words = new ArrayList<>(
+                config == null ? List.of("--config", file.get().path().toString()) : List.of());
+        for (Agent agent : Agent.values()) {
+            if (given(agent).stream().allMatch(version -> version.contains("=")) && !hasOwnProgram(agent)) {
+                words.addAll(words(agent, versions(agent, launched)));
+            }
+        }
+        return words;
+    }
+
+    private static List<String> words(Agent agent, List<String> versions) {
+        return versions.stream()
+                .flatMap(version -> Stream.of("--" + agent.label(), version))
+                .toList();
+    }
+
+    private Optional<ReadFile> read(CliContext context) {
+        if (!isRead) {
+            file = readFile(context);
+            own = binaries().map(folder -> buildOwnImage(Path.of(folder), context));
+            isRead = true;
+        }
+        return file;
+    }
+
+    private Optional<ReadFile> readFile(CliContext context) {
+        if (config != null) {
+            if (noConfig) {
+                throw wrong(CliCommand.NO_CONFIG + ": expected without --config");
+            }
+            return Optional.of(parse(context.workingDirectory().resolve(config), config.toString()));
+        }
+        List<Path> found = noConfig ? List.of() : DefaultTopologyFile.in(context.workingDirectory());
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = found.get(0).getFileName().toString();
+        context.terminal().say("nonet: using " + name + " from this folder; " + CliCommand.NO_CONFIG + " ignores it");
+        if (found.size() > 1) {
+            context.terminal().say("nonet: warning: " + found.get(1).getFileName() + " is ignored; keep one of both");
+        }
+        return Optional.of(parse(found.get(0), name));
+    }
+
+    private static ReadFile parse(Path path, String name) {
+        String text = InputFile.text(path);
+        UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
+        return new ReadFile(path, name, TopologyFile.parse(name, text, files), TopologyFile.keys(name, text, files));
+    }
+
+    private Versions buildOwnImage(Path folder, CliContext context) {
+        if (!Files.isDirectory(folder)) {
+            throw wrong("--binaries: expected a folder with consul, nomad or both, found " + folder);
+        }
+        Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
+        Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
+        return context.engine().get().prepare(folder, ofConsul, ofNomad, context.terminal()::say);
+    }
+
+    /** The user's own program replaces the file's version; the other agent keeps it. */
+    private Optional<String> versionInOwnImage(Agent agent) {
+        List<String> versions = given(agent).isEmpty() && !hasOwnProgram(agent)
+                ? file.map(found -> versions(agent, found.topology())).orElse(List.of())
+                : given(agent);
+        if (versions.size() > 1 || versions.stream().anyMatch(version -> version.contains("="))) {
+            throw wrong("--" + agent.label() + ": expected one version for all nodes, since --binaries is given, found "
+                    + String.join(", ", versions));
+        }
+        return versions.stream().findFirst();
+    }
+
+    private boolean hasOwnProgram(Agent agent) {
+        return binaries != null && Files.isRegularFile(Path.of(binaries, agent.label()));
+    }
+
+    private List<String> given(Agent agent) {
+        return agent == Agent.CONSUL ? consul : nomad;
+    }
+
+    /** The versions of the options, each in the form that {@link Topology#withVersion} takes. */
+    private List<String> versions(Agent agent) {
+        return own.map(image -> List.of(image.of(agent))).orElse(given(agent));
+    }
+
+    /** The versions of a topology, in the same form. */
+    private static List<String> versions(Agent agent, Topology topology) {
+        return Stream.concat(
+                        Stream.of(topology.versions().of(agent)),
+                        topology.nodeVersions().stream()
+                                .filter(other -> other.agent() == agent)
+                                .map(NodeVersion::toString))
+                .toList();
+    }
+
+    private static Topology withFile(Topology needed, ReadFile file) {
+        Topology source = file.topology();
+        Topology changed = needed.toBuilder()
+                .configuration(source.configuration().toArray(ConfigurationFile[]::new))
+                .build();
+        for (Agent agent : Agent.values()) {
+            if (file.keys().contains("versions." + agent.label())) {
+                changed = changed.withVersion(agent, source.versions().of(agent));
+            }
+        }
+        for (NodeVersion other : source.nodeVersions()) {
+            Optional<String> where = counterpart(other.where(), source, needed);
+            if (where.isPresent()) {
+                changed = changed.withVersion(other.agent(), where.get() + "=" + other.version());
+            }
+        }
+        return changed;
+    }
+
+    /** A role stays as it is. A node becomes that of the same role and number in the other topology, if there is one. */
+    private static Optional<String> counterpart(String where, Topology source, Topology other) {
+        for (NodeSpec node : source.nodes()) {
+            if (node.name().equals(where)) {
+                return other.nodes(node.role()).stream()
+                        .skip(source.nodes(node.role()).indexOf(node))
+                        .findFirst()
+                        .map(NodeSpec::name);
+            }
+        }
+        return Optional.of(where);
+    }
+
+    private Topology withOptions(Topology topology) {
+        Topology changed = topology;
+        for (Agent agent : Agent.values()) {
+            for (String asked : versions(agent)) {
+                try {
+                    changed = changed.withVersion(agent, asked);
+                } catch (TopologyException e) {
+                    throw wrong("--" + agent.label() + ": expected " + e.expected() + ", found " + e.found());
+                }
+            }
+        }
+        return changed;
+    }
+
+    private static Topology usable(Topology topology) {
+        VersionCheck.requireUsable(topology);
+        return topology;
+    }
+}
