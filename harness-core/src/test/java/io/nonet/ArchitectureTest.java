@@ -87,6 +87,7 @@ class ArchitectureTest {
         assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
                 .containsExactlyInAnyOrder(
                         "io.nonet.client",
+                        "io.nonet.client.internal",
                         ConsulClient.class.getPackageName(),
                         NomadClient.class.getPackageName(),
                         Cluster.class.getPackageName(),

@@ -1,9 +1,12 @@
 package io.nonet.client;
 
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,16 +16,31 @@ import org.jspecify.annotations.Nullable;
 /** A complete answer of an agent: status, headers and body. */
 public final class ApiAnswer {
 
+    private static final TypeFactory TYPES = Json.MAPPER.getTypeFactory();
+
     private final ApiCallName call;
     private final int status;
     private final Headers headers;
     private final byte[] body;
+    private final Respondent respondent;
+    private final RequiredFields requiredFields;
+    private final List<String> requiredHeaders;
 
-    ApiAnswer(ApiCallName call, int status, Headers headers, byte[] body) {
+    ApiAnswer(
+            ApiCallName call,
+            int status,
+            Headers headers,
+            byte[] body,
+            Respondent respondent,
+            RequiredFields requiredFields,
+            List<String> requiredHeaders) {
         this.call = call;
         this.status = status;
         this.headers = headers;
         this.body = body;
+        this.respondent = respondent;
+        this.requiredFields = requiredFields;
+        this.requiredHeaders = requiredHeaders;
     }
 
     public int status() {
@@ -39,35 +57,34 @@ public final class ApiAnswer {
         return new String(body, StandardCharsets.UTF_8);
     }
 
-    /** The body, parsed as one value of this type. Throws {@link UnexpectedAnswerException} if it is something else or null. */
+    /**
+     * The body, parsed as one value of this type. Throws {@link UnexpectedAnswerException} if it is something else or null, or lacks
+     * {@linkplain UnexpectedAnswerException#missingFields fields}.
+     */
     public <T> T as(Class<T> type) {
-        Optional<T> value = read(type.getSimpleName(), Json.MAPPER.readerFor(type));
+        Optional<T> value = read(type.getSimpleName(), TYPES.constructType(type));
         return value.orElseThrow(() -> unexpected(type.getSimpleName(), "null", null));
     }
 
-    /** The body, parsed as a JSON array; null and an empty body give an empty list. */
+    /** The body, parsed as a JSON array, without null elements; null and an empty body give an empty list. */
     public <T> List<T> listOf(Class<T> type) {
-        Optional<List<T>> values = body.length == 0
-                ? Optional.empty()
-                : read("a list of " + type.getSimpleName(), Json.MAPPER.readerForListOf(type));
+        Optional<List<T>> values =
+                read("a list of " + type.getSimpleName(), TYPES.constructCollectionType(List.class, type));
         return values.map(List::copyOf).orElse(List.of());
     }
 
-    /** The body, parsed as a JSON object with values of one type; null and an empty body give an empty map. */
+    /** The body, parsed as a JSON object with values of one type, without null values; null and an empty body give an empty map. */
     public <T> Map<String, T> mapOf(Class<T> type) {
-        Optional<Map<String, T>> values = body.length == 0
-                ? Optional.empty()
-                : read("a map of " + type.getSimpleName(), Json.MAPPER.readerForMapOf(type));
+        Optional<Map<String, T>> values =
+                read("a map of " + type.getSimpleName(), TYPES.constructMapType(Map.class, String.class, type));
         return values.map(Map::copyOf).orElse(Map.of());
     }
 
-    /** One field of the body, which is a JSON object. */
+    /** One field of the body, which is a JSON object. Throws {@link UnexpectedAnswerException} if it is missing or null. */
     public JsonNode field(String field) {
-        JsonNode node = as(JsonNode.class).get(field);
-        if (node == null) {
-            throw unexpected("an object with " + field, "one without", null);
-        }
-        return node;
+        JsonNode object = as(JsonNode.class);
+        respondent.requireNoneMissing(call, object.hasNonNull(field) ? List.of() : List.of(field));
+        return object.path(field);
     }
 
     /**
@@ -75,15 +92,22 @@ public final class ApiAnswer {
      * change was not acknowledged then.
      */
     public <T> T recorded(Class<T> type, String index) {
+        T value = as(type);
         if (field(index).asLong() == 0) {
             throw unexpected("a " + index + " above 0", "0: the change was not recorded", null);
         }
-        return as(type);
+        return value;
     }
 
-    private <T> Optional<T> read(String expected, ObjectReader reader) {
+    private <T> Optional<T> read(String expected, JavaType type) {
         try {
-            return Optional.ofNullable(reader.readValue(body));
+            JsonNode json = body.length == 0 && type.isContainerType()
+                    ? NullNode.getInstance()
+                    : Json.MAPPER.readValue(body, JsonNode.class);
+            List<String> missing = new ArrayList<>(requiredFields.missingIn(json, type));
+            requiredHeaders.stream().filter(name -> header(name).isEmpty()).forEach(missing::add);
+            respondent.requireNoneMissing(call, missing);
+            return Optional.ofNullable(Json.MAPPER.readerFor(type).readValue(json));
         } catch (IOException failure) {
             throw unexpected(expected + " in JSON", found(), failure);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,17 +29,21 @@ public final class ApiRequest {
     private final URI base;
     private final String method;
     private final HttpUrl.Builder url;
+    private final Respondent respondent;
+    private RequiredFields requiredFields = RequiredFields.OF_RECORDS;
+    private List<String> requiredHeaders = List.of();
     private Duration limit;
     private Set<Integer> acceptedStatuses = Set.of();
     private int acceptedJsonStatus;
     private @Nullable RequestBody body;
 
-    ApiRequest(OkHttpClient http, URI base, Duration limit, String method, HttpUrl.Builder url) {
+    ApiRequest(OkHttpClient http, URI base, Duration limit, String method, HttpUrl.Builder url, Respondent respondent) {
         this.http = http;
         this.base = base;
         this.limit = limit;
         this.method = method;
         this.url = url;
+        this.respondent = respondent;
         this.body = method.equals("PUT") || method.equals("POST") ? RequestBody.EMPTY : null;
     }
 
@@ -72,6 +77,28 @@ public final class ApiRequest {
         return this;
     }
 
+    /**
+     * Requires fields that the type of the answer does not, in its object or in each of its elements. They may be null.
+     *
+     * @param fields their paths, such as {@code Config.Version}
+     */
+    public ApiRequest needing(String... fields) {
+        requiredFields = requiredFields.and(null, fields);
+        return this;
+    }
+
+    /** Like {@link #needing}, but only if the field {@code condition} is true. */
+    public ApiRequest needingIf(String condition, String... fields) {
+        requiredFields = requiredFields.and(condition, fields);
+        return this;
+    }
+
+    /** Requires these headers; they are checked together with the fields, when the body is parsed. */
+    public ApiRequest needingHeaders(String... names) {
+        requiredHeaders = List.of(names);
+        return this;
+    }
+
     /** Accepts these statuses in addition to 200 to 299. */
     public ApiRequest accepting(Integer... statuses) {
         acceptedStatuses = Set.of(statuses);
@@ -102,7 +129,10 @@ public final class ApiRequest {
                     name(request),
                     response.code(),
                     response.headers(),
-                    response.body().bytes());
+                    response.body().bytes(),
+                    respondent,
+                    requiredFields,
+                    requiredHeaders);
         } catch (IOException failure) {
             throw unreachable(request, failure);
         }
@@ -154,7 +184,7 @@ public final class ApiRequest {
                 throw new ApiException(
                         name(request), response.code(), response.body().string());
             }
-            return new LineStream(name(request), silence, call, response);
+            return new LineStream(name(request), silence, call, response, respondent);
         } catch (IOException failure) {
             throw unreachable(request, call.isCanceled() ? new InterruptedIOException("timeout") : failure);
         }

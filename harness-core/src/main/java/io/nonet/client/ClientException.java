@@ -29,6 +29,19 @@ public abstract sealed class ClientException extends RuntimeException
         return getCause() instanceof ConnectException ? "refused" : "connection";
     }
 
+    /** Whether the agent answered, but without {@linkplain UnexpectedAnswerException#missingFields fields} that Nonet needs. */
+    public final boolean isIncompleteAnswer() {
+        return this instanceof UnexpectedAnswerException unexpected
+                && !unexpected.missingFields().isEmpty();
+    }
+
+    /** Throws this exception if it {@link #isIncompleteAnswer}. For code that passes over failed calls: asking again does not help then. */
+    public final void throwIfIncompleteAnswer() {
+        if (isIncompleteAnswer()) {
+            throw this;
+        }
+    }
+
     /** The HTTP method, in capitals. */
     public final String method() {
         return call.method();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -26,18 +27,21 @@ public final class HttpApi {
     private final Duration callTimeout;
     private final @Nullable String readFlag;
     private final Map<String, String> query;
+    private final Respondent respondent;
 
     private HttpApi(
             Supplier<URI> base,
             OkHttpClient http,
             Duration callTimeout,
             @Nullable String readFlag,
-            Map<String, String> query) {
+            Map<String, String> query,
+            Respondent respondent) {
         this.base = base;
         this.http = http;
         this.callTimeout = callTimeout;
         this.readFlag = readFlag;
         this.query = Map.copyOf(query);
+        this.respondent = respondent;
     }
 
     /**
@@ -56,7 +60,7 @@ public final class HttpApi {
      * @param base returns the current address; called before each call
      */
     public static HttpApi at(Supplier<URI> base, MutualTls tls) {
-        return new HttpApi(base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of());
+        return new HttpApi(base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN);
     }
 
     private static HttpUrl root(URI base) {
@@ -77,19 +81,29 @@ public final class HttpApi {
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("Expected a call timeout of at least 1 ms, found " + timeout);
         }
-        return new HttpApi(base, http, timeout, readFlag, query);
+        return new HttpApi(base, http, timeout, readFlag, query, respondent);
     }
 
     /** The same API with a query flag on all GET calls, such as {@code stale}; null for none. */
     public HttpApi withReadFlag(@Nullable String flag) {
-        return new HttpApi(base, http, callTimeout, flag, query);
+        return new HttpApi(base, http, callTimeout, flag, query, respondent);
     }
 
     /** The same API with a query parameter on all calls; replaces an earlier one of the same name. */
     public HttpApi withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
-        return new HttpApi(base, http, callTimeout, readFlag, more);
+        return new HttpApi(base, http, callTimeout, readFlag, more, respondent);
+    }
+
+    /**
+     * The same API with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     *
+     * @param agent returns the agent's current name and version for the message, such as {@code Nomad 1.6.3}
+     * @param listener gets each such exception before it is thrown
+     */
+    public HttpApi reportingMissingFields(Supplier<String> agent, Consumer<UnexpectedAnswerException> listener) {
+        return new HttpApi(base, http, callTimeout, readFlag, query, new Respondent(agent, listener));
     }
 
     /** Scheme, host and port of the agent. */
@@ -120,7 +134,7 @@ public final class HttpApi {
         URI now = base();
         HttpUrl.Builder url = root(now).newBuilder();
         append(url, path, arguments);
-        ApiRequest request = new ApiRequest(http, now, callTimeout, method, url);
+        ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent);
         query.forEach(request::query);
         return request;
     }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes JSON as Consul and Nomad do: names in UpperCamelCase, times and durations in Go's formats. Missing and null
- * strings and collections become empty ones.
+ * strings and collections become empty ones, and null elements are left out. Only {@link ApiAnswer} and {@link LineStream} check that
+ * required fields are there.
  */
 public final class Json {
 
@@ -44,6 +45,8 @@ public final class Json {
             .withConfigOverride(String.class, text -> text.setSetterInfo(EMPTY))
             .withConfigOverride(List.class, list -> list.setSetterInfo(EMPTY))
             .withConfigOverride(Map.class, map -> map.setSetterInfo(EMPTY))
+            // A nil pointer in a map or slice, such as a deployment's group from Nomad 1.11.0 on.
+            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.SKIP))
             .addModule(new SimpleModule("go-time")
                     .addDeserializer(Instant.class, new InstantReader())
                     .addDeserializer(Duration.class, new DurationReader())

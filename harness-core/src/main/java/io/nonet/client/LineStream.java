@@ -1,5 +1,6 @@
 package io.nonet.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,12 +18,14 @@ public final class LineStream implements AutoCloseable {
     private final Call call;
     private final Response response;
     private final BufferedReader lines;
+    private final Respondent respondent;
 
-    LineStream(ApiCallName name, Duration silence, Call call, Response response) {
+    LineStream(ApiCallName name, Duration silence, Call call, Response response, Respondent respondent) {
         this.name = name;
         this.silence = silence;
         this.call = call;
         this.response = response;
+        this.respondent = respondent;
         this.lines = new BufferedReader(response.body().charStream());
     }
 
@@ -37,6 +40,15 @@ public final class LineStream implements AutoCloseable {
         } catch (IOException failure) {
             throw new ApiUnreachableException(name, "got no further data", silence, failure);
         }
+    }
+
+    /**
+     * Checks that a line has all fields of a type.
+     *
+     * @throws UnexpectedAnswerException if it lacks {@linkplain UnexpectedAnswerException#missingFields fields}
+     */
+    public void requireFields(JsonNode line, Class<?> type) {
+        respondent.requireNoneMissing(name, RequiredFields.OF_RECORDS.missingIn(line, Json.MAPPER.constructType(type)));
     }
 
     /** The exception to throw for a line that is not what was {@code expected}. */

@@ -1,12 +1,17 @@
 package io.nonet.client;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.Map;
 import java.util.Objects;
 
 /** A member of a gossip pool. In Nomad only servers are members, with names like {@code nomad-server-0.global}. */
 public record Member(
-        String name, @JsonProperty("Addr") String address, int port, Map<String, String> tags, MemberStatus status) {
+        String name,
+        @MayBeAbsent @JsonProperty("Addr") String address,
+        @MayBeAbsent int port,
+        @MayBeAbsent Map<String, String> tags,
+        MemberStatus status) {
 
     public Member {
         Objects.requireNonNull(status, "status");

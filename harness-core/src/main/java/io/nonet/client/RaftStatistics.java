@@ -14,14 +14,18 @@ import java.util.Optional;
  */
 public record RaftStatistics(String state, long term, long lastLogIndex, long commitIndex, long appliedIndex) {
 
-    /** Reads the section {@code raft} of an agent's statistics; empty for an agent that is not a server. */
+    /**
+     * Reads the section {@code raft} of an agent's statistics; empty for an agent that is not a server.
+     *
+     * @throws IllegalArgumentException if the section lacks a value
+     */
     public static Optional<RaftStatistics> of(Map<String, Map<String, String>> statistics) {
         Map<String, String> raft = statistics.getOrDefault("raft", Map.of());
-        if (!raft.containsKey("applied_index")) {
+        if (raft.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new RaftStatistics(
-                raft.getOrDefault("state", ""),
+                text(raft, "state"),
                 number(raft, "term"),
                 number(raft, "last_log_index"),
                 number(raft, "commit_index"),
@@ -29,6 +33,14 @@ public record RaftStatistics(String state, long term, long lastLogIndex, long co
     }
 
     private static long number(Map<String, String> raft, String name) {
-        return Long.parseLong(raft.getOrDefault(name, "0"));
+        return Long.parseLong(text(raft, name));
+    }
+
+    private static String text(Map<String, String> raft, String name) {
+        String value = raft.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("Expected Raft statistics with " + name + ", found " + raft.keySet());
+        }
+        return value;
     }
 }

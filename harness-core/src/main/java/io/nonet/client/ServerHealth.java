@@ -1,5 +1,6 @@
 package io.nonet.client;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param stableSince when its health last changed
  */
 public record ServerHealth(
-        String id,
+        @MayBeAbsent String id,
         String name,
         String address,
-        String serfStatus,
-        String version,
-        boolean leader,
-        @Nullable Duration lastContact,
-        long lastTerm,
-        long lastIndex,
+        @MayBeAbsent String serfStatus,
+        @MayBeAbsent String version,
+        @MayBeAbsent boolean leader,
+        @MayBeAbsent @Nullable Duration lastContact,
+        @MayBeAbsent long lastTerm,
+        @MayBeAbsent long lastIndex,
         boolean healthy,
         boolean voter,
-        @Nullable Instant stableSince) {}
+        @MayBeAbsent @Nullable Instant stableSince) {}

@@ -289,7 +289,7 @@ class HttpApiTest {
                 .isThrownBy(() -> AGENT.api().get("/v1/x").send().as(Member.class));
         assertThatExceptionOfType(UnexpectedAnswerException.class)
                 .isThrownBy(() -> AGENT.api().get("/v1/x").send().field("EvalID"))
-                .withMessageContaining("an object with EvalID");
+                .withMessageContaining("by the agent without the field EvalID");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.nonet.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,13 @@ class RaftStatisticsTest {
                         "applied_index", "20",
                         "last_contact", "10ms"));
         assertThat(RaftStatistics.of(statistics)).contains(new RaftStatistics("Follower", 3, 22, 21, 20));
+    }
+
+    @Test
+    void refusesASectionWithoutAValue() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RaftStatistics.of(Map.of("raft", Map.of("state", "Leader"))))
+                .withMessageContaining("with term");
     }
 
     @Test

@@ -79,6 +79,16 @@ public final class TestingAgent implements AutoCloseable, BeforeEachCallback, Af
         return answers(200, json);
     }
 
+    /** Prepares the next answer: status 200 with this JSON, and the headers of a query that Consul's leader answers. */
+    public TestingAgent answersQuery(String json) {
+        return answers(new MockResponse.Builder()
+                .addHeader("X-Consul-Index", "10")
+                .addHeader("X-Consul-KnownLeader", "true")
+                .addHeader("X-Consul-LastContact", "0")
+                .body(json)
+                .build());
+    }
+
     /** Prepares the next answer. */
     public TestingAgent answers(int status, String body) {
         return answers(new MockResponse.Builder()

@@ -244,7 +244,8 @@ class AgentUpgradeTest {
         return """
                 {"Config": {"Datacenter": "dc1", "NodeName": "consul-0", "NodeID": "1", "Server": true, "Version": "%s"},
                  "Member": {"Name": "consul-0", "Addr": "10.64.0.11", "Port": 8301, "Tags": {}, "Status": 1},
-                 "Stats": {"raft": {"state": "Follower", "term": "2", "applied_index": "7"}}}
+                 "Stats": {"raft": {"state": "Follower", "term": "2", "applied_index": "7", "last_log_index": "7",
+                  "commit_index": "7"}}}
                 """.formatted(running);
     }
 

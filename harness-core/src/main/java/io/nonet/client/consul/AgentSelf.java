@@ -2,6 +2,7 @@ package io.nonet.client.consul;
 
 import io.nonet.client.Member;
 import io.nonet.client.RaftStatistics;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,5 +22,10 @@ public record AgentSelf(Configuration config, Member member, Map<String, Map<Str
     }
 
     /** The agent's main settings. */
-    public record Configuration(String datacenter, String nodeName, String nodeId, boolean server, String version) {}
+    public record Configuration(
+            @MayBeAbsent String datacenter,
+            @MayBeAbsent String nodeName,
+            @MayBeAbsent String nodeId,
+            boolean server,
+            String version) {}
 }

@@ -50,7 +50,8 @@ public record BlockingQuery(long index, Duration longest) {
     }
 
     ApiRequest on(ApiRequest request) {
-        return request.query("index", Long.toString(index))
+        return AnswerMetadata.neededBy(request)
+                .query("index", Long.toString(index))
                 .query("wait", GoDuration.format(longest))
                 .patience(longest.plus(longest.dividedBy(16)));
     }

@@ -1,5 +1,7 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.HttpApi;
 import java.util.List;
@@ -51,7 +53,11 @@ public final class Catalog {
     }
 
     private static Map<String, List<String>> services(ApiAnswer answer) {
-        return answer.mapOf(String[].class).entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, entry -> List.of(entry.getValue())));
+        // Not mapOf, which would leave out a service whose tags are null.
+        return answer.as(ObjectNode.class).properties().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, service -> service.getValue()
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList()));
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.client.consul;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.List;
 import java.util.Map;
 
@@ -16,8 +17,8 @@ public record CatalogService(
         String serviceName,
         String serviceAddress,
         int servicePort,
-        List<String> serviceTags,
-        Map<String, String> serviceMeta) {
+        @MayBeAbsent List<String> serviceTags,
+        @MayBeAbsent Map<String, String> serviceMeta) {
 
     public CatalogService {
         serviceTags = List.copyOf(serviceTags);

@@ -15,7 +15,16 @@ public final class ConsulAgent {
 
     /** The agent's configuration, gossip member and statistics. */
     public AgentSelf self() {
-        return api.get("/v1/agent/self").send().as(AgentSelf.class);
+        return api.get("/v1/agent/self")
+                .needingIf(
+                        "Config.Server",
+                        "Stats.raft.state",
+                        "Stats.raft.term",
+                        "Stats.raft.last_log_index",
+                        "Stats.raft.commit_index",
+                        "Stats.raft.applied_index")
+                .send()
+                .as(AgentSelf.class);
     }
 
     /** All members that this agent knows, including failed ones. */

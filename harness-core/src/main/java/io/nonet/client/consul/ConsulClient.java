@@ -2,8 +2,10 @@ package io.nonet.client.consul;
 
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
+import io.nonet.client.UnexpectedAnswerException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -28,12 +30,12 @@ public final class ConsulClient {
      * @throws IllegalArgumentException when {@code base} is anything but https, a host and perhaps a port
      */
     public static ConsulClient at(URI base, MutualTls tls) {
-        return new ConsulClient(HttpApi.at(base, tls));
+        return new ConsulClient(named(HttpApi.at(base, tls)));
     }
 
     /** A client for an agent whose address may change, as it does when its machine restarts; {@code base} is called before each call. */
     public static ConsulClient at(Supplier<URI> base, MutualTls tls) {
-        return new ConsulClient(HttpApi.at(base, tls));
+        return new ConsulClient(named(HttpApi.at(base, tls)));
     }
 
     /** The same client with another timeout per call than 10 s; blocking queries add their wait time. */
@@ -44,6 +46,20 @@ public final class ConsulClient {
     /** The same client with this consistency mode for reads. */
     public ConsulClient with(Consistency consistency) {
         return new ConsulClient(consistency.of(api));
+    }
+
+    /**
+     * The same client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     *
+     * @param version returns the agent's current version for the message, such as {@code 1.14.3}
+     * @param listener gets each such exception before it is thrown
+     */
+    public ConsulClient reportingMissingFields(Supplier<String> version, Consumer<UnexpectedAnswerException> listener) {
+        return new ConsulClient(api.reportingMissingFields(() -> "Consul " + version.get(), listener));
+    }
+
+    private static HttpApi named(HttpApi api) {
+        return api.reportingMissingFields(() -> "Consul", failure -> {});
     }
 
     /** Scheme, host and port of the agent. */

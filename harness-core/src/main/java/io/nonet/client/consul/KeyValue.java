@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.nonet.client.internal.MayBeAbsent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -19,9 +20,12 @@ import java.util.Base64;
  */
 public record KeyValue(
         String key,
-        @JsonProperty("Value") String base64,
-        @JsonDeserialize(using = UnsignedReader.class) long flags,
-        String session,
+        @MayBeAbsent @JsonProperty("Value") String base64,
+
+        @MayBeAbsent @JsonDeserialize(using = UnsignedReader.class)
+        long flags,
+
+        @MayBeAbsent String session,
         long createIndex,
         long modifyIndex,
         long lockIndex) {

@@ -36,7 +36,8 @@ public final class KeyValues {
 
     /** The entry under this key, if there is one, with metadata that says how fresh it is. */
     public Answer<Optional<KeyValue>> getWithMetadata(String key, Consistency consistency) {
-        ApiAnswer answer = readRequest(consistency.of(api), key).send();
+        ApiAnswer answer =
+                AnswerMetadata.neededBy(readRequest(consistency.of(api), key)).send();
         return Answer.of(first(answer), answer);
     }
 
@@ -118,7 +119,8 @@ public final class KeyValues {
     }
 
     private static ApiRequest readRequest(HttpApi api, String key) {
-        return api.get(PATH, checked(key)).accepting(404);
+        // An empty value is null, but never left out.
+        return api.get(PATH, checked(key)).accepting(404).needing("Value");
     }
 
     private ApiRequest writeRequest(String key) {

@@ -1,6 +1,7 @@
 package io.nonet.client.consul;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,9 +29,9 @@ public record ServiceInstance(CatalogNode node, Service service, List<HealthChec
             String id,
             @JsonProperty("Service") String name,
             String address,
-            int port,
+            @MayBeAbsent int port,
             List<String> tags,
-            Map<String, String> meta) {
+            @MayBeAbsent Map<String, String> meta) {
 
         public Service {
             tags = List.copyOf(tags);

@@ -1,5 +1,6 @@
 package io.nonet.client.consul;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,10 @@ public record Session(
         String id,
         String name,
         String node,
-        Duration lockDelay,
-        @Nullable Duration ttl,
-        String behavior,
-        List<String> nodeChecks,
+        @MayBeAbsent Duration lockDelay,
+        @MayBeAbsent @Nullable Duration ttl,
+        @MayBeAbsent String behavior,
+        @MayBeAbsent List<String> nodeChecks,
         long createIndex) {
 
     public Session {

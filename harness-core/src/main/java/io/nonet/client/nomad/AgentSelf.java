@@ -4,13 +4,17 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.nonet.client.GoDuration;
 import io.nonet.client.Member;
 import io.nonet.client.RaftStatistics;
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** An agent's own configuration, gossip member and statistics; the statistics are strings by section and name. */
-public record AgentSelf(Configuration config, Member member, Map<String, Map<String, String>> stats) {
+public record AgentSelf(
+        @JsonProperty("config") Configuration config,
+        @JsonProperty("member") Member member,
+        @JsonProperty("stats") Map<String, Map<String, String>> stats) {
 
     public AgentSelf {
         Objects.requireNonNull(config, "config");
@@ -30,7 +34,11 @@ public record AgentSelf(Configuration config, Member member, Map<String, Map<Str
     }
 
     /** The agent's main settings. */
-    public record Configuration(String datacenter, String region, String nodeName, Version version) {}
+    public record Configuration(
+            @MayBeAbsent String datacenter,
+            @MayBeAbsent String region,
+            @MayBeAbsent String nodeName,
+            Version version) {}
 
     /** The agent's version, such as {@code 1.4.3}. */
     public record Version(@JsonProperty("Version") String number) {}

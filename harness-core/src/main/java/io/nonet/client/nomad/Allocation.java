@@ -1,7 +1,10 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.ApiRequest;
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,29 +28,29 @@ import org.jspecify.annotations.Nullable;
  */
 public record Allocation(
         String id,
-        @JsonProperty("EvalID") String evaluationId,
+        @MayBeAbsent @JsonProperty("EvalID") String evaluationId,
         String name,
         String nodeId,
         String nodeName,
         String jobId,
-        @Nullable Long jobVersion,
+        @MayBeAbsent @Nullable Long jobVersion,
         String taskGroup,
         String desiredStatus,
-        String desiredDescription,
+        @MayBeAbsent String desiredDescription,
         String clientStatus,
-        String clientDescription,
-        Map<String, TaskState> taskStates,
-        @Nullable DeploymentHealth deploymentStatus,
-        String deploymentId,
-        String previousAllocation,
-        String nextAllocation,
-        String preemptedByAllocation,
-        @Nullable Job job,
+        @MayBeAbsent String clientDescription,
+        @MayBeAbsent Map<String, TaskState> taskStates,
+        @MayBeAbsent @Nullable DeploymentHealth deploymentStatus,
+        @MayBeAbsent String deploymentId,
+        @MayBeAbsent String previousAllocation,
+        @MayBeAbsent String nextAllocation,
+        @MayBeAbsent String preemptedByAllocation,
+        @MayBeAbsent @Nullable Job job,
         @Nullable Instant createTime,
-        @Nullable Instant modifyTime,
+        @MayBeAbsent @Nullable Instant modifyTime,
         long createIndex,
-        long modifyIndex,
-        long allocModifyIndex) {
+        @MayBeAbsent long modifyIndex,
+        @MayBeAbsent long allocModifyIndex) {
 
     private static final Set<String> ENDED = Set.of("complete", "failed", "lost");
 
@@ -55,6 +58,19 @@ public record Allocation(
         taskStates = Map.copyOf(taskStates);
         // A list has the number, a single allocation has the job instead.
         jobVersion = job == null ? jobVersion : Long.valueOf(job.version());
+    }
+
+    /** Sends a request for a list in the short form, which has all its fields even if they are empty. */
+    static List<Allocation> stubs(ApiRequest request) {
+        return request.needing(
+                        "JobVersion", "DesiredDescription", "TaskStates", "DeploymentStatus", "PreemptedByAllocation")
+                .send()
+                .listOf(Allocation.class);
+    }
+
+    /** Makes a request require the fields of the long form, in which Nomad leaves out all that are empty. */
+    static ApiRequest inFull(ApiRequest request) {
+        return request.needing("Job", "AllocModifyIndex");
     }
 
     /** Whether its node reports it as running. */

@@ -20,21 +20,19 @@ public final class Allocations {
 
     /** All allocations, including ended ones until garbage collection. */
     public List<Allocation> list() {
-        return api.get("/v1/allocations").send().listOf(Allocation.class);
+        return Allocation.stubs(api.get("/v1/allocations"));
     }
 
     public Optional<Allocation> read(String id) {
-        return api.get("/v1/allocation/{allocation}", id).find(Allocation.class);
+        return Allocation.inFull(api.get("/v1/allocation/{allocation}", id)).find(Allocation.class);
     }
 
     /** The ports that an allocation has on its node, by their labels; empty if there is no such allocation. */
     public Map<String, Integer> ports(String id) {
         Map<String, Integer> ports = new HashMap<>();
-        api.get("/v1/allocation/{allocation}", id).find(ObjectNode.class).ifPresent(allocation -> allocation
-                .path("AllocatedResources")
-                .findParents("Label")
-                .forEach(port -> ports.put(
-                        port.path("Label").asText(), port.path("Value").asInt())));
+        api.get("/v1/allocation/{allocation}", id).find(AllocatedPorts.class).stream()
+                .flatMap(AllocatedPorts::all)
+                .forEach(port -> ports.put(port.label(), port.value()));
         return Map.copyOf(ports);
     }
 

@@ -1,6 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.List;
 import java.util.Map;
 
@@ -8,6 +9,7 @@ import java.util.Map;
  * A deployment of a version of a job.
  *
  * @param status {@code running}, {@code successful}, {@code failed}, {@code cancelled}, {@code paused} and others
+ * @param groups the progress by group; from Nomad 1.11.0 on without the groups of a system job that no node can run
  */
 public record Deployment(
         String id,
@@ -17,7 +19,7 @@ public record Deployment(
         String statusDescription,
         @JsonProperty("TaskGroups") Map<String, Group> groups,
         long createIndex,
-        long modifyIndex) {
+        @MayBeAbsent long modifyIndex) {
 
     public Deployment {
         groups = Map.copyOf(groups);
@@ -28,8 +30,8 @@ public record Deployment(
             boolean promoted,
             int desiredCanaries,
             List<String> placedCanaries,
-            int desiredTotal,
-            @JsonProperty("PlacedAllocs") int placed,
+            @MayBeAbsent int desiredTotal,
+            @MayBeAbsent @JsonProperty("PlacedAllocs") int placed,
             @JsonProperty("HealthyAllocs") int healthy,
             @JsonProperty("UnhealthyAllocs") int unhealthy) {
         public Group {

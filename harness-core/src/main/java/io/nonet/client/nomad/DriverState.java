@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param healthDescription why it is healthy or not
  */
 public record DriverState(
-        boolean detected,
+        @MayBeAbsent boolean detected,
         boolean healthy,
         String healthDescription,
-        @Nullable Instant updateTime) {}
+        @MayBeAbsent @Nullable Instant updateTime) {}

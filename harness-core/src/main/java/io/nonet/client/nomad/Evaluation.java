@@ -1,6 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,22 +18,22 @@ import org.jspecify.annotations.Nullable;
  */
 public record Evaluation(
         String id,
-        String type,
-        String triggeredBy,
+        @MayBeAbsent String type,
+        @MayBeAbsent String triggeredBy,
         String jobId,
-        String nodeId,
-        String deploymentId,
+        @MayBeAbsent String nodeId,
+        @MayBeAbsent String deploymentId,
         String status,
-        String statusDescription,
-        String nextEval,
-        String previousEval,
-        String blockedEval,
-        @JsonProperty("FailedTGAllocs") Map<String, PlacementFailure> failedGroups,
-        Map<String, Integer> queuedAllocations,
-        @Nullable Instant createTime,
-        @Nullable Instant modifyTime,
+        @MayBeAbsent String statusDescription,
+        @MayBeAbsent String nextEval,
+        @MayBeAbsent String previousEval,
+        @MayBeAbsent String blockedEval,
+        @MayBeAbsent @JsonProperty("FailedTGAllocs") Map<String, PlacementFailure> failedGroups,
+        @MayBeAbsent Map<String, Integer> queuedAllocations,
+        @MayBeAbsent @Nullable Instant createTime,
+        @MayBeAbsent @Nullable Instant modifyTime,
         long createIndex,
-        long modifyIndex) {
+        @MayBeAbsent long modifyIndex) {
 
     public Evaluation {
         failedGroups = Map.copyOf(failedGroups);

@@ -19,6 +19,6 @@ public final class Evaluations {
 
     /** The allocations that an evaluation created or changed. */
     public List<Allocation> allocations(String id) {
-        return api.get("/v1/evaluation/{evaluation}/allocations", id).send().listOf(Allocation.class);
+        return Allocation.stubs(api.get("/v1/evaluation/{evaluation}/allocations", id));
     }
 }

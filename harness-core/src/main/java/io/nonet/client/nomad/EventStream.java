@@ -1,10 +1,12 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiUnreachableException;
 import io.nonet.client.Json;
 import io.nonet.client.LineStream;
 import io.nonet.client.UnexpectedAnswerException;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,9 +77,13 @@ public final class EventStream implements AutoCloseable {
     /** Parses a line; a heartbeat, {@code {}}, is a batch without events. */
     private Batch batch(String line) {
         try {
-            Batch batch = Json.parse(line, Batch.class);
-            return batch == null ? new Batch(List.of()) : batch;
-        } catch (JsonProcessingException failure) {
+            JsonNode json = Json.parse(line, JsonNode.class);
+            if (json == null || json.isNull() || (json.isObject() && json.isEmpty())) {
+                return new Batch(List.of());
+            }
+            lines.requireFields(json, TypedBatch.class);
+            return Json.convert(json, Batch.class);
+        } catch (JsonProcessingException | IllegalArgumentException failure) {
             // If the stream fails on the server, Nomad ends it with the error as plain text.
             throw lines.unexpected("events in JSON", line, failure);
         }
@@ -90,4 +96,21 @@ public final class EventStream implements AutoCloseable {
     }
 
     private record Batch(List<Event> events) {}
+
+    /** A batch with the types that {@link Event} gives its payload later, when the call and the agent are no longer known. */
+    private record TypedBatch(List<TypedEvent> events) {}
+
+    private record TypedEvent(
+            String topic,
+            String type,
+            String key,
+            long index,
+            @MayBeAbsent Payload payload) {}
+
+    private record Payload(
+            @MayBeAbsent Allocation allocation,
+            @MayBeAbsent Deployment deployment,
+            @MayBeAbsent Evaluation evaluation,
+            @MayBeAbsent Job job,
+            @MayBeAbsent Node node) {}
 }

@@ -18,7 +18,7 @@ public record EventStreamEnd(
         SERVER_ENDED,
         /** The connection broke, or nothing arrived for too long. */
         CUT_OFF,
-        /** The server sent something other than events, such as an error message. */
+        /** The server sent something other than events, such as an error message, or events that lack fields. */
         NOT_EVENTS,
         /** The listener threw an exception. */
         LISTENER_FAILED

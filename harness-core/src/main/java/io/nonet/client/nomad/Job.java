@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,19 +18,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record Job(
         String id,
-        String name,
+        @MayBeAbsent String name,
         String type,
-        int priority,
-        List<String> datacenters,
+        @MayBeAbsent int priority,
+        @MayBeAbsent List<String> datacenters,
         String status,
-        String statusDescription,
+        @MayBeAbsent String statusDescription,
         boolean stop,
         long version,
-        boolean stable,
-        @Nullable Instant submitTime,
+        @MayBeAbsent boolean stable,
+        @MayBeAbsent @Nullable Instant submitTime,
         long createIndex,
-        long modifyIndex,
-        long jobModifyIndex) {
+        @MayBeAbsent long modifyIndex,
+        @MayBeAbsent long jobModifyIndex) {
 
     public Job {
         datacenters = List.copyOf(datacenters);

@@ -19,7 +19,7 @@ public final class JobHistory {
 
     /** Its allocations, including ended ones. */
     public List<Allocation> allocations() {
-        return api.get("/v1/job/{job}/allocations", id).send().listOf(Allocation.class);
+        return Allocation.stubs(api.get("/v1/job/{job}/allocations", id));
     }
 
     public List<Deployment> deployments() {

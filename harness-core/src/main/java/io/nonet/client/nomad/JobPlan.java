@@ -1,6 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param warnings Nomad's warnings; may be empty
  */
 public record JobPlan(
-        long jobModifyIndex,
-        @Nullable Diff diff,
+        @MayBeAbsent long jobModifyIndex,
+        @MayBeAbsent @Nullable Diff diff,
         @Nullable Annotations annotations,
         @JsonProperty("FailedTGAllocs") Map<String, PlacementFailure> failedGroups,
-        String warnings) {
+        @MayBeAbsent String warnings) {
 
     public JobPlan {
         failedGroups = Map.copyOf(failedGroups);

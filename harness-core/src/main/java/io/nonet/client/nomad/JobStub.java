@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -13,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 public record JobStub(
         String id,
         String namespace,
-        String parentId,
-        String name,
+        @MayBeAbsent String parentId,
+        @MayBeAbsent String name,
         String type,
-        int priority,
+        @MayBeAbsent int priority,
         boolean stop,
         String status,
-        String statusDescription,
-        @Nullable JobSummary jobSummary,
-        @Nullable Instant submitTime,
+        @MayBeAbsent String statusDescription,
+        @MayBeAbsent @Nullable JobSummary jobSummary,
+        @MayBeAbsent @Nullable Instant submitTime,
         long createIndex,
-        long modifyIndex,
-        long jobModifyIndex) {}
+        @MayBeAbsent long modifyIndex,
+        @MayBeAbsent long jobModifyIndex) {}

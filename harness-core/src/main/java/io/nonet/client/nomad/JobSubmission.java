@@ -1,6 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 
 /**
  * Nomad's answer to a change of a job.
@@ -10,6 +11,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  */
 public record JobSubmission(
         @JsonProperty("EvalID") String evaluationId,
-        @JsonProperty("EvalCreateIndex") long evaluationIndex,
+        @MayBeAbsent @JsonProperty("EvalCreateIndex") long evaluationIndex,
         long jobModifyIndex,
-        String warnings) {}
+        @MayBeAbsent String warnings) {}

@@ -32,7 +32,8 @@ public final class Jobs {
      */
     public JobSpec parse(String hcl, boolean canonicalize) {
         ObjectNode request = Json.object().put("JobHCL", hcl).put("Canonicalize", canonicalize);
-        return new JobSpec(api.post("/v1/jobs/parse").json(request).send().as(ObjectNode.class));
+        return new JobSpec(
+                api.post("/v1/jobs/parse").json(request).needing("ID").send().as(ObjectNode.class));
     }
 
     /** A dry run: returns what running this job would change. */
@@ -62,7 +63,10 @@ public final class Jobs {
 
     /** The full specification of the job with this id, which can be run again. */
     public Optional<JobSpec> spec(String id) {
-        return api.get(JOB, id).find(ObjectNode.class).map(JobSpec::new);
+        return api.get(JOB, id)
+                .needing("ID", "Version", "TaskGroups")
+                .find(ObjectNode.class)
+                .map(JobSpec::new);
     }
 
     /** The allocations, deployments, evaluations and versions of the job with this id. */

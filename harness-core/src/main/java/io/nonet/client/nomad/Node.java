@@ -1,6 +1,7 @@
 package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.nonet.client.internal.MayBeAbsent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -22,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 public record Node(
         String id,
         String name,
-        String datacenter,
-        @JsonProperty("HTTPAddr") String httpAddress,
+        @MayBeAbsent String datacenter,
+        @MayBeAbsent @JsonProperty("HTTPAddr") String httpAddress,
         String schedulingEligibility,
         String status,
-        String statusDescription,
+        @MayBeAbsent String statusDescription,
         Map<String, String> attributes,
         Map<String, String> meta,
         Map<String, DriverState> drivers,
@@ -35,7 +36,7 @@ public record Node(
         @Nullable DrainStrategy drainStrategy,
         @Nullable LastDrain lastDrain,
         long createIndex,
-        long modifyIndex) {
+        @MayBeAbsent long modifyIndex) {
 
     public Node {
         attributes = Map.copyOf(attributes);
@@ -67,6 +68,6 @@ public record Node(
     /** The last drain, with status {@code draining}, {@code complete} or {@code canceled}. */
     public record LastDrain(
             String status,
-            @Nullable Instant startedAt,
-            @Nullable Instant updatedAt) {}
+            @MayBeAbsent @Nullable Instant startedAt,
+            @MayBeAbsent @Nullable Instant updatedAt) {}
 }

@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.Map;
 
 /**
@@ -14,16 +15,16 @@ import java.util.Map;
 public record NodeStub(
         String id,
         String name,
-        String datacenter,
-        String address,
-        String version,
+        @MayBeAbsent String datacenter,
+        @MayBeAbsent String address,
+        @MayBeAbsent String version,
         boolean drain,
         String schedulingEligibility,
         String status,
-        String statusDescription,
+        @MayBeAbsent String statusDescription,
         Map<String, DriverState> drivers,
         long createIndex,
-        long modifyIndex) {
+        @MayBeAbsent long modifyIndex) {
 
     public NodeStub {
         drivers = Map.copyOf(drivers);

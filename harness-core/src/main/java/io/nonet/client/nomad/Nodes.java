@@ -49,7 +49,9 @@ public final class Nodes {
 
     /** The allocations on this node, including ended ones. */
     public List<Allocation> allocations(String id) {
-        return api.get("/v1/node/{node}/allocations", id).send().listOf(Allocation.class);
+        return Allocation.inFull(api.get("/v1/node/{node}/allocations", id))
+                .send()
+                .listOf(Allocation.class);
     }
 
     /** Starts to drain a node; it becomes ineligible for new allocations. */

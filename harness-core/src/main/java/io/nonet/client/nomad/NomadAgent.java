@@ -16,7 +16,17 @@ public final class NomadAgent {
 
     /** The agent's configuration, gossip member and statistics. */
     public AgentSelf self() {
-        return api.get("/v1/agent/self").send().as(AgentSelf.class);
+        return api.get("/v1/agent/self")
+                .needingIf(
+                        "config.Server.Enabled",
+                        "stats.raft.state",
+                        "stats.raft.term",
+                        "stats.raft.last_log_index",
+                        "stats.raft.commit_index",
+                        "stats.raft.applied_index")
+                .needingIf("config.Client.Enabled", "stats.client.last_heartbeat")
+                .send()
+                .as(AgentSelf.class);
     }
 
     /** The gossip members, which are Nomad's servers, including failed ones; a client asks its server. */

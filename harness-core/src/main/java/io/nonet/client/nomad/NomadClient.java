@@ -2,8 +2,10 @@ package io.nonet.client.nomad;
 
 import io.nonet.client.HttpApi;
 import io.nonet.client.MutualTls;
+import io.nonet.client.UnexpectedAnswerException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -28,12 +30,12 @@ public final class NomadClient {
      * @throws IllegalArgumentException when {@code base} is anything but https, a host and perhaps a port
      */
     public static NomadClient at(URI base, MutualTls tls) {
-        return new NomadClient(HttpApi.at(base, tls));
+        return new NomadClient(named(HttpApi.at(base, tls)));
     }
 
     /** A client for an agent whose address may change, as it does when its machine restarts; {@code base} is called before each call. */
     public static NomadClient at(Supplier<URI> base, MutualTls tls) {
-        return new NomadClient(HttpApi.at(base, tls));
+        return new NomadClient(named(HttpApi.at(base, tls)));
     }
 
     /** The same client with another timeout per call than 10 s. */
@@ -49,6 +51,20 @@ public final class NomadClient {
     /** The same client for another namespace than {@code default}; for lists, {@code *} means all namespaces. */
     public NomadClient inNamespace(String namespace) {
         return new NomadClient(api.withQuery("namespace", namespace));
+    }
+
+    /**
+     * The same client with more to say about answers that lack {@linkplain UnexpectedAnswerException#missingFields fields}.
+     *
+     * @param version returns the agent's current version for the message, such as {@code 1.6.3}
+     * @param listener gets each such exception before it is thrown
+     */
+    public NomadClient reportingMissingFields(Supplier<String> version, Consumer<UnexpectedAnswerException> listener) {
+        return new NomadClient(api.reportingMissingFields(() -> "Nomad " + version.get(), listener));
+    }
+
+    private static HttpApi named(HttpApi api) {
+        return api.reportingMissingFields(() -> "Nomad", failure -> {});
     }
 
     /** Scheme, host and port of the agent. */

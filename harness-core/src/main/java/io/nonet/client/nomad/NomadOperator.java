@@ -2,7 +2,6 @@ package io.nonet.client.nomad;
 
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.HttpApi;
-import io.nonet.client.Json;
 import io.nonet.client.RaftConfiguration;
 
 /** Raft, autopilot and the scheduler. While there is no leader, only a {@linkplain NomadClient#stale stale} client gets answers. */
@@ -34,11 +33,13 @@ public final class NomadOperator {
     }
 
     public SchedulerConfiguration schedulerConfiguration() {
-        return Json.convert(api.get(SCHEDULER).send().field("SchedulerConfig"), SchedulerConfiguration.class);
+        return api.get(SCHEDULER).send().as(Scheduler.class).schedulerConfig();
     }
 
     /** Changes the settings of the scheduler. Evaluations that are already blocked are not tried again because of it. */
     public void setSchedulerConfiguration(SchedulerConfiguration configuration) {
         api.put(SCHEDULER).json(configuration).send();
     }
+
+    private record Scheduler(SchedulerConfiguration schedulerConfig) {}
 }

@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import io.nonet.client.internal.MayBeAbsent;
 import java.util.Map;
 
 /**
@@ -13,11 +14,11 @@ import java.util.Map;
  */
 public record PlacementFailure(
         int nodesEvaluated,
-        int nodesFiltered,
-        int nodesExhausted,
+        @MayBeAbsent int nodesFiltered,
+        @MayBeAbsent int nodesExhausted,
         Map<String, Integer> constraintFiltered,
         Map<String, Integer> dimensionExhausted,
-        int coalescedFailures) {
+        @MayBeAbsent int coalescedFailures) {
 
     public PlacementFailure {
         constraintFiltered = Map.copyOf(constraintFiltered);

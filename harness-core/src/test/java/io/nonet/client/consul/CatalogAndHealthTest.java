@@ -17,8 +17,9 @@ class CatalogAndHealthTest {
     private static final String INSTANCES = """
             [{"Node":{"ID":"0330","Node":"nomad-client-0","Address":"10.83.7.17","Datacenter":"dc1","Meta":null},
               "Service":{"ID":"web-1","Service":"web","Tags":["x"],"Address":"","Port":80,"Meta":{"a":"b"}},
-              "Checks":[{"Node":"nomad-client-0","CheckID":"serfHealth","Name":"Serf","Status":"passing"},
-                        {"Node":"nomad-client-0","CheckID":"c","Status":"critical","Output":"timeout",
+              "Checks":[{"Node":"nomad-client-0","CheckID":"serfHealth","Name":"Serf","Status":"passing",
+                "Output":"","ServiceID":"","ServiceName":""},
+                        {"Node":"nomad-client-0","CheckID":"c","Name":"","Status":"critical","Output":"timeout",
                          "ServiceID":"web-1","ServiceName":"web"}]}]""";
 
     @RegisterExtension
@@ -36,8 +37,8 @@ class CatalogAndHealthTest {
 
     @Test
     void listsNodes() {
-        AGENT.answers("[{\"ID\":\"0330\",\"Node\":\"consul-0\",\"Address\":\"10.83.7.11\",\"Meta\":null}]")
-                .answers("null");
+        AGENT.answersQuery("[{\"ID\":\"0330\",\"Node\":\"consul-0\",\"Address\":\"10.83.7.11\",\"Meta\":null}]")
+                .answersQuery("null");
         assertThat(CONSUL.catalog().nodes())
                 .containsExactly(new CatalogNode("0330", "consul-0", "10.83.7.11", "", Map.of()));
         assertThat(AGENT.asked()).isEqualTo("GET /v1/catalog/nodes");
@@ -47,7 +48,7 @@ class CatalogAndHealthTest {
 
     @Test
     void listsServicesWithTheirTags() {
-        AGENT.answers("{\"consul\":[],\"web\":[\"x\",\"y\"]}").answers("{\"consul\":[]}");
+        AGENT.answersQuery("{\"consul\":[],\"web\":[\"x\",\"y\"]}").answersQuery("{\"consul\":[]}");
         assertThat(CONSUL.catalog().services())
                 .containsOnly(Map.entry("consul", List.of()), Map.entry("web", List.of("x", "y")));
         assertThat(AGENT.asked()).isEqualTo("GET /v1/catalog/services");
@@ -57,9 +58,9 @@ class CatalogAndHealthTest {
 
     @Test
     void findsTheInstancesOfAService() {
-        AGENT.answers("""
+        AGENT.answersQuery("""
                         [{"ID":"0330","Node":"nomad-client-0","Address":"10.83.7.17","ServiceID":"web-1",
-                        "ServiceName":"web","ServiceAddress":"","ServicePort":80,"ServiceTags":null}]""").answers("[]");
+                        "ServiceName":"web","ServiceAddress":"","ServicePort":80,"ServiceTags":null}]""").answersQuery("[]");
         CatalogService web = CONSUL.catalog().service("web").get(0);
         assertThat(web.effectiveAddress()).isEqualTo("10.83.7.17");
         assertThat(web.serviceTags()).isEmpty();
@@ -71,7 +72,7 @@ class CatalogAndHealthTest {
 
     @Test
     void readsTheHealthOfAService() {
-        AGENT.answers(INSTANCES).answers("[]").answers("[]").answers("[]");
+        AGENT.answersQuery(INSTANCES).answersQuery("[]").answersQuery("[]").answersQuery("[]");
         ServiceInstance instance = CONSUL.health().service("web").get(0);
         assertThat(instance.isPassing()).isFalse();
         assertThat(instance.effectiveAddress()).isEqualTo("10.83.7.17");
@@ -89,7 +90,7 @@ class CatalogAndHealthTest {
     @Test
     void listsChecks() {
         for (int call = 0; call < 5; call++) {
-            AGENT.answers("[]");
+            AGENT.answersQuery("[]");
         }
         CONSUL.health().node("consul-0");
         assertThat(AGENT.asked()).isEqualTo("GET /v1/health/node/consul-0");
@@ -105,10 +106,10 @@ class CatalogAndHealthTest {
 
     @Test
     void refusesACheckWithoutAKnownResult() {
-        AGENT.answers("[{\"CheckID\":\"c\",\"Status\":\"purple\"}]").answers("[{\"CheckID\":\"c\"}]");
+        AGENT.answers(INSTANCES.replace("critical", "purple"));
         assertThatExceptionOfType(UnexpectedAnswerException.class)
-                .isThrownBy(() -> CONSUL.health().allChecks());
-        assertThatExceptionOfType(UnexpectedAnswerException.class)
-                .isThrownBy(() -> CONSUL.health().allChecks());
+                .isThrownBy(() -> CONSUL.health().service("web"))
+                .havingCause()
+                .withMessageContaining("purple");
     }
 }

@@ -105,7 +105,8 @@ class ConsulClientTest {
     void readsTheAutopilotState() {
         AGENT.answers("""
                 {"Healthy":true,"FailureTolerance":1,"OptimisticFailureTolerance":0,"Servers":{"2ae7":{"ID":"2ae7",
-                "Name":"consul-0","Status":"non-voter","LastContact":"0s"}},"Leader":"2ae7","Voters":null}""");
+                "Name":"consul-0","Status":"non-voter","LastContact":"0s","Address":"","NodeStatus":"alive",
+                "Version":"","LastTerm":2,"LastIndex":9,"Healthy":true,"StableSince":null}},"Leader":"2ae7","Voters":null}""");
         AutopilotState state = consul.operator().autopilotState();
         assertThat(state.servers().get("2ae7").status()).isEqualTo("non-voter");
         assertThat(state.voters()).isEmpty();

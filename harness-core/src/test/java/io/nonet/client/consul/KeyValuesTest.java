@@ -56,7 +56,7 @@ class KeyValuesTest {
 
     @Test
     void readsNullAsAnEmptyValue() {
-        AGENT.answers("[{\"Key\":\"a\",\"Value\":null}]");
+        AGENT.answers(ENTRY.replace("\"aMOkbGxv\"", "null"));
         assertThat(kv.get("a").orElseThrow().text()).isEmpty();
     }
 
@@ -155,6 +155,8 @@ class KeyValuesTest {
         AGENT.answers(new MockResponse.Builder()
                 .code(404)
                 .addHeader("X-Consul-Index", "7")
+                .addHeader("X-Consul-KnownLeader", "false")
+                .addHeader("X-Consul-LastContact", "0")
                 .build());
         Answer<List<KeyValue>> answer = kv.list("a", BlockingQuery.starting(Duration.ofSeconds(1)));
         assertThat(AGENT.asked()).isEqualTo("GET /v1/kv/a?recurse&index=0&wait=1000ms");

@@ -130,7 +130,8 @@ class SessionsAndServicesTest {
 
     @Test
     void listsTheChecksOfTheAgent() {
-        AGENT.answers("{\"t\":{\"CheckID\":\"t\",\"Status\":\"warning\"}}");
+        AGENT.answers("""
+                {"t":{"Node":"n","CheckID":"t","Name":"t","Status":"warning","Output":"","ServiceID":"","ServiceName":""}}""");
         assertThat(CONSUL.services().checks().get("t").status()).isEqualTo(CheckStatus.WARNING);
         assertThat(AGENT.asked()).isEqualTo("GET /v1/agent/checks");
     }

@@ -30,11 +30,14 @@ class EventStreamTest {
     private static final String HEARTBEAT = "{}\n";
     private static final String ALLOCATION = """
             {"Index":7,"Events":[{"Topic":"Allocation","Type":"AllocationUpdated","Key":"5460","FilterKeys":["web"],\
-            "Index":7,"Payload":{"Allocation":{"ID":"5460","JobID":"web","ClientStatus":"running"}}}]}
+            "Index":7,"Payload":{"Allocation":{"ID":"5460","JobID":"web","ClientStatus":"running",\
+            "Name":"web.g[0]","NodeID":"ff38","NodeName":"n","TaskGroup":"g","DesiredStatus":"run","CreateTime":1,"CreateIndex":7}}}]}
             """;
     private static final String NODE = """
             {"Index":9,"Events":[{"Topic":"Node","Type":"NodeDrain","Key":"ff38","FilterKeys":null,"Index":9,\
-            "Payload":{"Node":{"ID":"ff38","Status":"ready"}}},{"Topic":"New","Type":"Unknown","Key":"k","Index":9}]}
+            "Payload":{"Node":{"ID":"ff38","Status":"ready","Name":"n","SchedulingEligibility":"eligible",\
+            "Attributes":null,"Meta":null,"Drivers":null,"NodeResources":null,"ReservedResources":null,\
+            "DrainStrategy":null,"LastDrain":null,"CreateIndex":9}}},{"Topic":"New","Type":"Unknown","Key":"k","Index":9}]}
             """;
 
     @RegisterExtension

@@ -46,7 +46,9 @@ class JobsTest {
     @Test
     void refusesAnAnswerWithoutAnIndexForTheChange() {
         String nothing = "{\"EvalID\":\"\",\"EvalCreateIndex\":0,\"JobModifyIndex\":0,\"Warnings\":\"\",\"Index\":0}";
-        AGENT.answers(nothing).answers(nothing).answers("{\"DispatchedJobID\":\"\",\"JobCreateIndex\":0}");
+        AGENT.answers(nothing)
+                .answers(nothing)
+                .answers("{\"DispatchedJobID\":\"\",\"EvalID\":\"\",\"JobCreateIndex\":0}");
 
         assertThatExceptionOfType(UnexpectedAnswerException.class)
                 .isThrownBy(() -> jobs.run(web))
@@ -76,7 +78,8 @@ class JobsTest {
     void plansAJob() {
         AGENT.answers("""
                         {"JobModifyIndex":66,"Diff":{"Type":"Edited","ID":"web"},"Annotations":{"DesiredTGUpdates":
-                        {"g":{"Ignore":2,"Place":1,"InPlaceUpdate":0,"DestructiveUpdate":3,"Canary":1}}},
+                        {"g":{"Ignore":2,"Place":1,"InPlaceUpdate":0,"DestructiveUpdate":3,"Canary":1,
+                "Migrate":0,"Stop":0,"Preemptions":0}}},
                         "FailedTGAllocs":{"g":{"NodesEvaluated":3,"NodesExhausted":1,"NodesFiltered":2,
                         "ConstraintFiltered":null,"DimensionExhausted":{"memory":1}}},"Warnings":"old"}""");
         AGENT.answers("{\"FailedTGAllocs\":null,\"Annotations\":null,\"Diff\":null}");
@@ -96,7 +99,7 @@ class JobsTest {
 
     @Test
     void runsAJob() {
-        AGENT.answers(SUBMITTED).answers("{\"JobModifyIndex\":76}");
+        AGENT.answers(SUBMITTED).answers("{\"EvalID\":\"\",\"JobModifyIndex\":76}");
         assertThat(jobs.run(web)).isEqualTo(new JobSubmission("6b3f", 19, 18, ""));
         assertThat(AGENT.askedWithBody()).isEqualTo("POST /v1/jobs {\"Job\":{\"ID\":\"web\",\"Type\":\"batch\"}}");
         assertThat(jobs.run(web).evaluationId()).isEmpty();
@@ -138,7 +141,8 @@ class JobsTest {
     void listsJobsByPrefix() {
         AGENT.answers("""
                         [{"ID":"web","ParentID":"","Name":"web","Type":"service","Stop":true,"Status":"dead",
-                        "JobSummary":{"JobID":"web","Summary":{"g":{"Running":2,"Lost":1}}}}]""").answers("null");
+                        "JobSummary":{"JobID":"web","Summary":{"g":{"Running":2,"Lost":1,"Queued":0,"Starting":0,"Complete":0,
+                "Failed":0,"Unknown":0}}},"Namespace":"default","CreateIndex":19}]""").answers("null");
         JobStub job = jobs.list("we").get(0);
         assertThat(AGENT.asked()).isEqualTo("GET /v1/jobs?prefix=we");
         assertThat(job.stop()).isTrue();

@@ -15,7 +15,8 @@ class NamespacesTest {
 
     @Test
     void listsJobsOfAllNamespaces() {
-        AGENT.answers("[{\"ID\":\"web\",\"Namespace\":\"team\",\"Status\":\"running\"}]");
+        AGENT.answers("""
+                [{"ID":"web","Namespace":"team","Status":"running","Type":"service","Stop":false,"CreateIndex":7}]""");
         assertThat(nomad.inNamespace("*").jobs().list()).singleElement().satisfies(job -> assertThat(job.namespace())
                 .isEqualTo("team"));
         assertThat(AGENT.asked()).isEqualTo("GET /v1/jobs?namespace=*&prefix=");
@@ -23,7 +24,7 @@ class NamespacesTest {
 
     @Test
     void sendsTheNamespaceWithEachCall() {
-        AGENT.answers("{\"JobModifyIndex\":18}");
+        AGENT.answers("{\"EvalID\":\"6b3f\",\"JobModifyIndex\":18}");
         nomad.stale().inNamespace("other").inNamespace("team").jobs().stop("web", true);
         assertThat(AGENT.asked()).isEqualTo("DELETE /v1/job/web?namespace=team&purge=true");
     }

@@ -25,7 +25,7 @@ class NodesAndAgentTest {
                 "Drain":false,"SchedulingEligibility":"eligible","Status":"ready","LastDrain":null,"Drivers":{
                 "docker":{"Detected":true,"Healthy":true,"HealthDescription":"Healthy",
                 "UpdateTime":"2026-11-23T16:29:55.722511052Z"},
-                "exec":{"Detected":true,"Healthy":false}},"CreateIndex":8,"ModifyIndex":10}]""");
+                "exec":{"Detected":true,"Healthy":false,"HealthDescription":""}},"CreateIndex":8,"ModifyIndex":10}]""");
         NodeStub node = nomad.nodes().list().get(0);
         assertThat(AGENT.asked()).isEqualTo("GET /v1/nodes");
         assertThat(node.isReady()).isTrue();
@@ -43,7 +43,7 @@ class NodesAndAgentTest {
                  {"ID":"b-new","Name":"b","Status":"down","CreateIndex":4},
                  {"ID":"b-restored","Name":"b","Status":"ready","CreateIndex":3},
                  {"ID":"c-new","Name":"c","Status":"down","CreateIndex":6},
-                 {"ID":"c-old","Name":"c","Status":"down","CreateIndex":5}]""";
+                 {"ID":"c-old","Name":"c","Status":"down","CreateIndex":5}]""".replace("}", ",\"Drain\":false,\"SchedulingEligibility\":\"eligible\",\"Drivers\":null}");
         AGENT.answers(nodes).answers(nodes).answers(nodes);
         assertThat(nomad.nodes().current()).extracting(NodeStub::id).containsExactly("a-new", "b-restored", "c-new");
         assertThat(nomad.nodes().current("a").map(NodeStub::id)).contains("a-new");
@@ -53,7 +53,7 @@ class NodesAndAgentTest {
     @Test
     void readsANodeThatMayBeAbsent() {
         AGENT.answers("""
-                        {"ID":"ff38","HTTPAddr":"10.83.7.17:4646","SchedulingEligibility":"ineligible",
+                        {"ID":"ff38","Name":"n","Status":"ready","CreateIndex":8,"HTTPAddr":"10.83.7.17:4646","SchedulingEligibility":"ineligible",
                         "Attributes":{"nomad.version":"1.4.3"},"Meta":null,
                         "NodeResources":{"Memory":{"MemoryMB":1987}},"ReservedResources":{"Memory":{"MemoryMB":256}},"Drivers":null,
                         "DrainStrategy":{"Deadline":300000000000,"IgnoreSystemJobs":true,
@@ -122,7 +122,8 @@ class NodesAndAgentTest {
         AGENT.answers("""
                 {"config":{"Datacenter":"dc1","Region":"global","NodeName":"nomad-server-0",
                 "Version":{"Version":"1.4.3","Revision":""}},"member":{"Name":"nomad-server-0.global","Status":"alive"},
-                "stats":{"raft":{"applied_index":"17","state":"Follower"}}}""");
+                "stats":{"raft":{"applied_index":"17","state":"Follower","term":"2","last_log_index":"17",
+                "commit_index":"17"}}}""");
         AgentSelf self = nomad.agent().self();
         assertThat(self.config())
                 .isEqualTo(
@@ -178,11 +179,10 @@ class NodesAndAgentTest {
 
     @Test
     void readsRaftAndAutopilot() {
-        AGENT.answers("{\"Servers\":[{\"ID\":\"9cca\",\"Leader\":false,\"Voter\":true,\"RaftProtocol\":\"3\"}]}")
-                .answers("""
+        AGENT.answers("""
+                {"Servers":[{"ID":"9cca","Node":"n","Address":"10.83.7.14:4647","Leader":false,"Voter":true}]}""").answers("""
                         {"CleanupDeadServers":true,"LastContactThreshold":"200ms","MaxTrailingLogs":250,"MinQuorum":3,
-                        "ServerStabilizationTime":"10s","CreateIndex":5}""")
-                .answers("");
+                        "ServerStabilizationTime":"10s","CreateIndex":5}""").answers("");
         assertThat(nomad.operator().raftConfiguration().leader()).isEmpty();
         assertThat(AGENT.asked()).isEqualTo("GET /v1/operator/raft/configuration");
         assertThat(nomad.operator().autopilotConfiguration())

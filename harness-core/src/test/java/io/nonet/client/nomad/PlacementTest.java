@@ -27,7 +27,8 @@ class PlacementTest {
                 "TaskStates":{"t":{"State":"running","Failed":false,"Restarts":1,
                 "StartedAt":"2026-11-23T16:38:17.4Z","FinishedAt":null,
                 "Events":[{"Type":"Started","Time":1795451910053032763,"DisplayMessage":"Task started by client",
-                "Details":null}]}},"DeploymentStatus":{"Healthy":true,"Canary":false},"CreateIndex":20}]""");
+                "Details":null}]}},"DeploymentStatus":{"Healthy":true,"Canary":false},"CreateIndex":20,
+                "CreateTime":1,"DesiredDescription":"","PreemptedByAllocation":""}]""");
         Allocation allocation = nomad.allocations().list().get(0);
         assertThat(AGENT.asked()).isEqualTo("GET /v1/allocations");
         assertThat(allocation.jobVersion()).isEqualTo(3);
@@ -53,7 +54,9 @@ class PlacementTest {
     @Test
     void readsAnAllocationThatMayBeAbsent() {
         AGENT.answers("""
-                        {"ID":"5460","Job":{"ID":"web","Version":2},"DeploymentStatus":null,"TaskStates":null,
+                        {"ID":"5460","Job":{"ID":"web","Version":2,"Type":"batch","Status":"dead","Stop":false,"CreateIndex":5},
+                "Name":"web.g[0]","NodeID":"ff38","NodeName":"n","TaskGroup":"g","DesiredStatus":"run","CreateTime":1,"CreateIndex":7,
+                "JobID":"web","AllocModifyIndex":7,"DeploymentStatus":null,"TaskStates":null,
                         "ClientStatus":"lost","PreviousAllocation":"1234","PreemptedByAllocation":"9876"}""").answers(404, "alloc not found");
         Allocation allocation = nomad.allocations().read("5460").orElseThrow();
         assertThat(AGENT.asked()).isEqualTo("GET /v1/allocation/5460");
@@ -125,7 +128,8 @@ class PlacementTest {
     void readsEvaluations() {
         AGENT.answers("""
                         {"ID":"6b3f","Type":"service","TriggeredBy":"job-register","JobID":"web","Status":"complete",
-                        "BlockedEval":"595c","FailedTGAllocs":{"g":{"NodesEvaluated":3}},
+                        "BlockedEval":"595c","FailedTGAllocs":{"g":{"NodesEvaluated":3,"ConstraintFiltered":null,
+                "DimensionExhausted":null}},"CreateIndex":5,
                         "QueuedAllocations":{"g":2},"WaitUntil":null,"CreateTime":1795451910053032763}""");
         AGENT.answers(404, "eval not found").answers("[]");
         Evaluation evaluation = nomad.evaluations().read("6b3f").orElseThrow();

@@ -53,9 +53,10 @@ public final class TestingCluster implements AutoCloseable {
         }
     }
 
-    /** Sets the answer for this path. */
+    /** Sets the answer for this path; {@link UsualFields} completes it. */
     public TestingCluster answers(String path, String json) {
-        return answers(path, any -> response(200, json));
+        String complete = UsualFields.added(path, json);
+        return answers(path, any -> response(200, complete));
     }
 
     /** Sets what answers each request for this path. */

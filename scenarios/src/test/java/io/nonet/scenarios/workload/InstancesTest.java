@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InstancesTest {
     private static final String ONE = """
             [{"Node": {"Node": "nomad-client-0", "Address": "10.64.0.17"}, "Checks": [],
-              "Service": {"ID": "web-0", "Service": "web", "Port": 80}}]""";
+              "Service": {"ID": "web-0", "Service": "web", "Port": 80, "Address": "", "Tags": null}}]""";
     private static final String NONE = "[]";
     /** Each query starts after the last answer was taken in, so the fourth proves that three were. */
     private static final int QUERIES = 4;
@@ -59,6 +59,8 @@ class InstancesTest {
     private static MockResponse answer(long index, String instances) {
         return new MockResponse.Builder()
                 .addHeader("X-Consul-Index", index)
+                .addHeader("X-Consul-KnownLeader", true)
+                .addHeader("X-Consul-LastContact", 0)
                 .body(instances)
                 .build();
     }

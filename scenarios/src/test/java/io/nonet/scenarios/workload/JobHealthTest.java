@@ -114,7 +114,8 @@ class JobHealthTest {
                         + "The job waits for a Consul key: set it with --key PATH=VALUE, or in JobNeeds.");
         assertThatCode(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}, {'Name': 'writer'}]}")::requireTasksAlive)
                 .doesNotThrowAnyException();
-        agents.answers("/v1/kv/shop/level", "[{\"Key\": \"shop/level\", \"Value\": \"aW5mbw==\"}]");
+        agents.answers("/v1/kv/shop/level", """
+                [{"Key": "shop/level", "Value": "aW5mbw==", "CreateIndex": 1, "ModifyIndex": 1, "LockIndex": 0}]""");
         assertThatCode(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")::requireTasksAlive)
                 .doesNotThrowAnyException();
     }

@@ -23,8 +23,9 @@ class RunningJobTest {
     void start(@TempDir Path folder) {
         agents = new TestingCluster(folder)
                 .answers("/v1/nodes", """
-                        [{"ID": "1", "Name": "nomad-client-0", "Status": "ready",
-                          "Drivers": {"exec": {"Detected": true, "Healthy": true}}}]""")
+                        [{"ID": "1", "Name": "nomad-client-0", "Status": "ready", "Drain": false, "CreateIndex": 1,
+                          "SchedulingEligibility": "eligible",
+                          "Drivers": {"exec": {"Detected": true, "Healthy": true, "HealthDescription": ""}}}]""")
                 .answers("/v1/jobs", "{\"EvalID\": \"6b3f\", \"JobModifyIndex\": 18}");
         jobHasDriver("exec");
     }
@@ -36,7 +37,7 @@ class RunningJobTest {
 
     @Test
     void runsAJobThatNomadCanPlace() {
-        agents.answers(PLAN, "{\"FailedTGAllocs\": null}");
+        agents.answers(PLAN, "{\"FailedTGAllocs\": null, \"Annotations\": null}");
 
         assertThat(RunningJob.run(agents.cluster(), FILE).id()).isEqualTo("shop");
     }
