@@ -94,7 +94,7 @@ public class AgentSystem {
             return true;
         } catch (ClientException | MachineException e) {
             // With an ApiException the agent runs, but refuses the call for now, because there is no leader yet.
-            return e instanceof ApiException;
+            return e instanceof ApiException || (e instanceof ClientException call && call.isIncompleteAnswer());
         }
     }
 

@@ -102,6 +102,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
                     .map(HealthCheck::checkId)
                     .collect(toSet());
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return Set.of();
         }
     }
@@ -133,6 +134,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
                     : Optional.of(
                             "checks that passed before the upgrade do not pass again: " + String.join("; ", failing));
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return Optional.of("cannot read its checks after the upgrade: " + e.getMessage());
         }
     }
@@ -150,6 +152,7 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
             Self self = new AgentSystem(cluster, agent).self(node);
             return Optional.of(new Self(AgentSystem.withoutSuffix(self.version()), self.raft()));
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return Optional.empty();
         }
     }

@@ -1,8 +1,10 @@
 package io.nonet.cluster;
 
 import io.nonet.client.MutualTls;
+import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,11 @@ public final class Cluster implements AutoCloseable {
     private final ClusterDirectory directory;
     private final Timeline timeline;
     private final Runnable onClose;
+    private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
+
+    private record IncompleteAnswer(long nanos, UnexpectedAnswerException failure) {}
 
     /** @param machines those that exist, in node order */
     Cluster(
@@ -111,7 +118,8 @@ public final class Cluster implements AutoCloseable {
     public ConsulClient consul(NodeSpec node) {
         String name = topology.node(node.name()).name();
         return consul.computeIfAbsent(
-                name, key -> ConsulClient.at(() -> machine(key).consul(), tls()));
+                name, key -> ConsulClient.at(() -> machine(key).consul(), tls())
+                        .reportingMissingFields(() -> version(key, Agent.CONSUL), this::recordIncomplete));
     }
 
     /** A client for the Consul agent on the first Consul server. If a test takes that one down, ask another: {@link #consul(NodeSpec)}. */
@@ -132,12 +140,36 @@ public final class Cluster implements AutoCloseable {
                     known.name() + " is a " + known.role().label() + "; these nodes run Nomad: " + others);
         }
         return nomad.computeIfAbsent(
-                known.name(), key -> NomadClient.at(() -> machine(key).nomad().orElseThrow(), tls()));
+                known.name(), key -> NomadClient.at(() -> machine(key).nomad().orElseThrow(), tls())
+                        .reportingMissingFields(() -> version(key, Agent.NOMAD), this::recordIncomplete));
     }
 
     /** A client for the Nomad agent on the first Nomad server. If a test takes that one down, ask another: {@link #nomad(NodeSpec)}. */
     public NomadClient nomad() {
         return nomad(topology.nomadServers().get(0));
+    }
+
+    private String version(String node, Agent agent) {
+        return topology.versions(topology.node(node)).of(agent);
+    }
+
+    private void recordIncomplete(UnexpectedAnswerException failure) {
+        lastIncomplete = new IncompleteAnswer(timeline.nanos(), failure);
+        if (warnedOfFields.add(failure.missingFields())) {
+            timeline.record(Observation.Step.warning(String.valueOf(failure.getMessage())));
+        }
+    }
+
+    /**
+     * The last answer to any of this cluster's clients that lacked {@linkplain UnexpectedAnswerException#missingFields fields}, even if
+     * the caller passed over the exception. What was observed meanwhile may be wrong. The run has a warning for such answers, too.
+     *
+     * @param nanos a time on the {@link #timeline}; earlier answers do not count
+     */
+    public Optional<UnexpectedAnswerException> incompleteAnswerSince(long nanos) {
+        return Optional.ofNullable(lastIncomplete)
+                .filter(answer -> answer.nanos() >= nanos)
+                .map(IncompleteAnswer::failure);
     }
 
     private synchronized MutualTls tls() {

@@ -90,7 +90,11 @@ public final class Readiness {
         List<String> problems();
     }
 
-    /** Runs all checks once. Returns those that fail, each with the value seen; empty if the cluster is ready. */
+    /**
+     * Runs all checks once. Returns those that fail, each with the value seen; empty if the cluster is ready.
+     *
+     * @throws io.nonet.client.UnexpectedAnswerException if an answer lacks fields that a check needs; the waits then end at once, too
+     */
     public List<String> problems() {
         return messages(firstFailing(stages));
     }
@@ -159,6 +163,9 @@ public final class Readiness {
         try {
             return alive(system.members(node, system.shortLimit(node)));
         } catch (ClientException | MachineException e) {
+            if (e instanceof ClientException call) {
+                call.throwIfIncompleteAnswer();
+            }
             return Set.of();
         }
     }
@@ -169,6 +176,9 @@ public final class Readiness {
                 try {
                     system.join(node, server);
                 } catch (ClientException | MachineException e) {
+                    if (e instanceof ClientException call) {
+                        call.throwIfIncompleteAnswer();
+                    }
                     // One of the two is not reachable yet. The next call of rejoin tries again.
                 }
             }
@@ -236,6 +246,9 @@ public final class Readiness {
             try {
                 failing.put(condition, condition.problems());
             } catch (NoAgreedLeaderException | ClientException | MachineException e) {
+                if (e instanceof ClientException call) {
+                    call.throwIfIncompleteAnswer();
+                }
                 failing.put(condition, List.of(String.valueOf(e.getMessage())));
             }
         }

@@ -142,6 +142,7 @@ final class ClusterReset {
             Parallel.map(cluster.topology().nodes(), this::removeChecks).forEach(found::addAll);
             found.addAll(startingEngines());
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             found.add(String.valueOf(e.getMessage()));
         }
         if (!found.isEmpty()

@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
@@ -13,7 +14,10 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
@@ -22,6 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /** The run of one test: its record, the cluster that it has borrowed, and the logs and state that are saved if it fails. */
 final class TestRun implements LaunchFailure {
+    /** Causes may form a cycle. */
+    private static final int MOST_CAUSES = 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(TestRun.class);
 
     private final RunRecord record;
@@ -149,9 +156,22 @@ final class TestRun implements LaunchFailure {
         if (failure == null) {
             return new RunFinished(Verdict.PASSED, RunFinished.EVERY_CHECK_HELD);
         }
+        Optional<Throwable> incomplete = withCauses(failure)
+                .filter(e -> e instanceof ClientException call && call.isIncompleteAnswer())
+                .findFirst();
+        if (incomplete.isPresent()) {
+            return new RunFinished(Verdict.INCONCLUSIVE, Story.reason(incomplete.get()));
+        }
         Verdict verdict = failure instanceof TestAbortedException
                 ? Verdict.INCONCLUSIVE
                 : failure instanceof Judged judged ? judged.verdict() : Verdict.FAILED;
         return new RunFinished(verdict, Story.reason(failure));
+    }
+
+    /** An exception, those it suppressed, and their causes. The failure of another thread comes wrapped, often when that is closed. */
+    private static Stream<Throwable> withCauses(Throwable failure) {
+        return Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
+                .flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause)
+                        .limit(MOST_CAUSES));
     }
 }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Addresses;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentUpgradeTest {
     private static final Topology NINE = Topology.nineNodes();
     private static final NodeSpec NODE = NINE.node("consul-0");
+    private static final String WITHOUT_TERM = "1.15.99";
     private static final String ENVIRONMENT = "/etc/nonet/machine.env";
 
     private final MockWebServer agent = new MockWebServer();
@@ -182,6 +184,13 @@ class AgentUpgradeTest {
     }
 
     @Test
+    void namesAFieldThatTheNewVersionLacksAndThatVersion() {
+        assertThatThrownBy(() -> upgrade(cluster(), WITHOUT_TERM))
+                .isInstanceOf(UnexpectedAnswerException.class)
+                .hasMessageContaining("Consul " + WITHOUT_TERM + " without the field Stats.raft.term,");
+    }
+
+    @Test
     void failsIfTheRecordOfUpgradesIsDamaged() throws IOException {
         upgrade(cluster(), "1.15.4");
         Files.writeString(folder.resolve(".nonet/nonet/versions.json"), "{");
@@ -229,7 +238,7 @@ class AgentUpgradeTest {
                                 .collect(joining(",", "{", "}"));
             case "/v1/health/node/consul-0" ->
                 checksAtServers.entrySet().stream().map(AgentUpgradeTest::json).collect(joining(",", "[", "]"));
-            default -> self();
+            default -> running.equals(WITHOUT_TERM) ? self().replace("term", "epoch") : self();
         };
     }
 

@@ -1,7 +1,10 @@
 package io.nonet.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.nonet.client.TestingAgent;
+import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.RunRecord;
@@ -114,6 +117,19 @@ class TestRunTest {
     void mapsEachExceptionToAVerdictAndAReason(Throwable failure, Verdict verdict) {
         assertThat(TestRun.result(failure).verdict()).isEqualTo(verdict);
         assertThat(TestRun.result(failure).reason()).isEqualTo(failure.getMessage());
+    }
+
+    @Test
+    void aMissingFieldMakesAFailureInconclusiveEvenIfAnotherThreadMetIt() {
+        AssertionError failure = new AssertionError("no instance was seen");
+        try (TestingAgent agent = new TestingAgent().answers("[{}]")) {
+            Throwable missing = catchThrowable(
+                    () -> NomadClient.at(agent.base(), agent.tls()).namespaces().list());
+            failure.addSuppressed(new IllegalStateException("A repeated task has failed", missing));
+        }
+
+        assertThat(TestRun.result(failure).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(TestRun.result(failure).reason()).contains("without the field Name");
     }
 
     @Test

@@ -111,6 +111,9 @@ public final class Replacement {
         try {
             return readTerm() != term;
         } catch (NoAgreedLeaderException | ClientException e) {
+            if (e instanceof ClientException call) {
+                call.throwIfIncompleteAnswer();
+            }
             return false;
         }
     }

@@ -103,6 +103,7 @@ final class LockClient implements Runnable {
             session = Optional.of(locks.open());
             renewed = recorder.nanos();
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             // The next step tries again.
         }
     }
@@ -114,6 +115,7 @@ final class LockClient implements Runnable {
             renewed = recorder.nanos();
             return lives;
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return true;
         }
     }
@@ -154,6 +156,7 @@ final class LockClient implements Runnable {
         try {
             return locks.fencing(key, id);
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return Optional.empty();
         }
     }

@@ -50,6 +50,7 @@ record Recorder(String client, String agent, Timeline timeline) {
             try {
                 return call.get();
             } catch (ClientException e) {
+                e.throwIfIncompleteAnswer();
                 return new CallResult(Outcome.INFO, value, Optional.of(e.inOneWord()), freshness);
             }
         });
@@ -95,6 +96,7 @@ record Recorder(String client, String agent, Timeline timeline) {
          * it to. Otherwise it may have had one, or may still have.
          */
         static CallResult failedWrite(String value, ClientException e) {
+            e.throwIfIncompleteAnswer();
             boolean noLeader = e instanceof ApiException answer && answer.isNoLeader();
             boolean noEffect = noLeader || e.getCause() instanceof ConnectException;
             return new CallResult(

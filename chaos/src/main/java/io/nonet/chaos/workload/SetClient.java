@@ -81,6 +81,7 @@ record SetClient(Recorder recorder, Registers registers, SetKeys keys, Random ra
         try {
             before = registers.read(key, Consistency.DEFAULT);
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             return CallResult.refused(value, e.inOneWord());
         }
         ArrayNode elements = elements(before);

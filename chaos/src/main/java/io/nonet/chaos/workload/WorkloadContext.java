@@ -71,7 +71,7 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL)
                     .atMost(limit)
-                    .ignoreExceptionsInstanceOf(ClientException.class)
+                    .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                     .until(condition);
             return true;
         } catch (ConditionTimeoutException e) {

@@ -152,6 +152,9 @@ final class DashboardCluster implements AutoCloseable {
                         .limit(MOST_ALLOCATIONS)
                         .toList();
             } catch (ClientException | MachineException e) {
+                if (e instanceof ClientException call) {
+                    call.throwIfIncompleteAnswer();
+                }
                 // The next one may answer.
             }
         }

@@ -245,6 +245,9 @@ public record ClusterStatus(
                 cluster.nomad(server).stale().nodes().current().forEach(node -> states.put(node.name(), word(node)));
             }
         } catch (ClientException | MachineException e) {
+            if (e instanceof ClientException call) {
+                call.throwIfIncompleteAnswer();
+            }
             // What was read before the error is valid. If that is nothing, the next server is asked.
         }
         return states;

@@ -108,6 +108,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                 assertThat(job).withoutOverlap();
                 checks.incrementAndGet();
             } catch (ClientException e) {
+                e.throwIfIncompleteAnswer();
                 // Not answered: does not count as a check.
             } catch (AssertionError e) {
                 overlaps.add(String.valueOf(e.getMessage()));

@@ -2,6 +2,7 @@ package io.nonet.scenarios.trial;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
@@ -41,6 +42,7 @@ final class ClusterTrial {
     private final Cluster cluster;
     private final Story story;
     private final Waits waits;
+    private final long began;
     private final List<JobTried> results = new ArrayList<>();
     private List<String> missingServices = List.of();
 
@@ -52,6 +54,7 @@ final class ClusterTrial {
         this.cluster = cluster;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
+        this.began = cluster.timeline().nanos();
     }
 
     /** The results so far. */
@@ -93,6 +96,7 @@ final class ClusterTrial {
 
     private Optional<Ending> run(Jobs jobs, List<Probe> probes, Queue<Disturbance> queue) {
         Optional<Ending> failedStart = start(jobs);
+        requireCompleteAnswers();
         if (failedStart.isPresent()) {
             return failedStart;
         }
@@ -107,6 +111,7 @@ final class ClusterTrial {
             stopProbesThatNeverSucceed(setup);
             boolean isBack = true;
             for (Disturbance next = queue.poll(); next != null; next = queue.poll()) {
+                requireCompleteAnswers();
                 isBack = run(setup, next, isBack);
             }
         }
@@ -172,15 +177,21 @@ final class ClusterTrial {
         }
         try {
             Outcome outcome = round.run();
-            jobs.all.stream()
+            List<JobTried> verdicts = jobs.all.stream()
                     .map(job -> new Judge(setup, outcome, job).verdict(jobs.missingServices(job.groups)))
-                    .toList()
-                    .forEach(this::record);
+                    .toList();
+            requireCompleteAnswers();
+            verdicts.forEach(this::record);
             return outcome.isBack();
         } catch (RuntimeException | AssertionError e) {
             recordForAll(jobs, disturbance, notTheJobsFault(e));
             return false;
         }
+    }
+
+    /** The watches and clients of a trial pass over failed calls. If an answer lacked fields, what they saw proves nothing. */
+    private void requireCompleteAnswers() {
+        cluster.incompleteAnswerSince(began).ifPresent(ClientException::throwIfIncompleteAnswer);
     }
 
     private void restart(Setup setup) {
@@ -219,6 +230,12 @@ final class ClusterTrial {
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */
     private Ending notTheJobsFault(Throwable e) {
+        Optional<String> incomplete = cluster.incompleteAnswerSince(began).map(Story::reason);
+        if (incomplete.isPresent() && !Thread.currentThread().isInterrupted()) {
+            // Whatever else went wrong may follow from it.
+            return new Ending(
+                    Verdict.INCONCLUSIVE, cluster.timeline().redaction().apply(incomplete.get()));
+        }
         if (e instanceof JobFileException wrongInput) {
             throw wrongInput;
         }

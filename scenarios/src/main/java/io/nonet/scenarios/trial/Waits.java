@@ -118,6 +118,9 @@ record Waits(Timeline timeline) {
                 unanswered = false;
                 return condition.missing();
             } catch (ClientException | NoAgreedLeaderException e) {
+                if (e instanceof ClientException call) {
+                    call.throwIfIncompleteAnswer();
+                }
                 unanswered = true;
                 return Optional.of(Story.reason(e));
             }

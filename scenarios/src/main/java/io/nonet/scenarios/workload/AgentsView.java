@@ -37,6 +37,7 @@ public record AgentsView(Cluster cluster) {
                     .toList();
             return !own.isEmpty() && own.stream().allMatch(HealthCheck::isPassing);
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             // No answer counts as not passing.
             return false;
         }

@@ -79,6 +79,7 @@ public final class Instances implements AutoCloseable {
                         timeline.nanos(), answer.value().stream().filter(passes).toList());
             }
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             // Agent or servers are down: clients go on with the last answer.
             query = BlockingQuery.starting(LONGEST_QUERY);
         }

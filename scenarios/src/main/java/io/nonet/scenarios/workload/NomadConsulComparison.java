@@ -104,6 +104,7 @@ public class NomadConsulComparison implements AutoCloseable {
         try {
             compare();
         } catch (ClientException e) {
+            e.throwIfIncompleteAnswer();
             // An agent is down, or there is no leader. The next comparison asks again.
             unanswered = true;
         }

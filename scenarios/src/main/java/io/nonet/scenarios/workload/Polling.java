@@ -19,7 +19,7 @@ public final class Polling {
 
     /**
      * Checks at once, and then every 25 ms until the limit. Ignores agents that do not answer or disagree on the leader. Ends if the
-     * waiting thread is interrupted.
+     * waiting thread is interrupted, or an answer lacks fields that Nonet needs.
      *
      * @param alias what is awaited
      */
@@ -32,6 +32,7 @@ public final class Polling {
                 .failFast("interrupted while waiting for " + alias, () -> Thread.currentThread()
                         .isInterrupted())
                 // Thrown while servers start, or elect a leader.
-                .ignoreExceptionsMatching(e -> e instanceof NoAgreedLeaderException || e instanceof ClientException);
+                .ignoreExceptionsMatching(e -> e instanceof NoAgreedLeaderException
+                        || (e instanceof ClientException call && !call.isIncompleteAnswer()));
     }
 }
