@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script {@code nonet} with only the programs that macOS has, too, and with fakes for Docker, Maven and Java. */
 class LauncherScriptTest {
@@ -267,6 +268,18 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).doesNotContain("image --check");
         scripts.forgetCalls();
         assertThat(nonet("torture", "--nomad=1.4.3")).isZero();
+        assertThat(scripts.calls()).startsWith("image --check");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--config=team.yaml", "--binaries=mine"})
+    void tortureNeedsTheImageForATopologyFileOrOwnPrograms(String option) throws Exception {
+        nonet("status");
+        scripts.forgetCalls();
+        assertThat(nonet("torture", "--no-config")).isZero();
+        assertThat(scripts.calls()).doesNotContain("image --check");
+        scripts.forgetCalls();
+        assertThat(nonet("torture", option)).isZero();
         assertThat(scripts.calls()).startsWith("image --check");
     }
 

@@ -20,6 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TopologyFileTest {
     @Test
+    void listsTheKeysThatAFileSetsEvenToTheirDefaults() {
+        assertThat(TopologyFile.keys("a.yaml", "name: nonet\nversions: {nomad: 1.6.3}", named -> ""))
+                .containsExactlyInAnyOrder("name", "versions", "versions.nomad");
+    }
+
+    @Test
     void readsEveryKey() {
         Topology topology = parse("""
                 name: staging
