@@ -157,12 +157,9 @@ class MainTest {
     }
 
     @Test
-    void refusesInvalidVersionsAndVersionsThatTheScenarioSets() {
+    void refusesInvalidVersions() {
         assertThat(run("up", "--consul", "latest")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.said()).contains("--consul: expected a version such as 1.14.3, found \"latest\"");
-        assertThat(run("scenario", "run", "rolling-upgrade", "--consul", "1.15.4"))
-                .isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.said()).contains("scenario rolling-upgrade sets its own versions");
         assertThat(run("up", "--binaries", "mine")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.said()).contains("--binaries: expected a folder with consul, nomad or both, found mine");
         assertThat(run("up", "--nomad", "nomad-client-3=1.5.6")).isEqualTo(ExitCode.USAGE);
@@ -181,7 +178,7 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            leader-election --system nomad                          | 64 | expected with scenario rolling-upgrade only
+            leader-election --system nomad                          | 64 | rolling-upgrade or half-upgraded only
             rolling-upgrade --to 1.6.3                              | 64 | --from, --to: expected with --system consul or
             rolling-upgrade --system vault                          | 64 | '--system'
             rolling-upgrade --system nomad --from old               | 64 | --from: expected a version such as 1.14.3

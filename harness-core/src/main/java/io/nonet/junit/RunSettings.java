@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings of a test run, from the system properties that {@link NonetExtension} lists.
@@ -93,7 +94,8 @@ record RunSettings(
         String name = test.getName() + "#" + method;
         String scenario = scenarioName(test);
         String versions = Arrays.stream(Agent.values())
-                .map(RunSettings::property)
+                .flatMap(agent ->
+                        Stream.of(property(agent), property(agent) + "." + scenario, "nonet.upgrade." + agent.label()))
                 .filter(properties::containsKey)
                 .map(property -> " -D" + property + "=" + properties.getProperty(property))
                 .collect(Collectors.joining());

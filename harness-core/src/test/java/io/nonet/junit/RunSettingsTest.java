@@ -77,6 +77,16 @@ class RunSettingsTest {
     }
 
     @Test
+    void theRepeatCommandHasBothVersionsOfAnUpgrade() {
+        properties.setProperty("nonet.nomad.java.lang.String", "1.10.5");
+        properties.setProperty("nonet.nomad.another-scenario", "1.9.7");
+        properties.setProperty("nonet.upgrade.nomad", "1.11.3");
+
+        assertThat(RunSettings.of(properties).repeatCommand(String.class, "works", 7))
+                .endsWith("=7 -Dnonet.nomad.java.lang.String=1.10.5 -Dnonet.upgrade.nomad=1.11.3");
+    }
+
+    @Test
     void versionsForAScenarioOverrideItsOwn() {
         properties.setProperty("nonet.nomad", "1.5.6");
         properties.setProperty("nonet.nomad.some-name", "1.6.3");

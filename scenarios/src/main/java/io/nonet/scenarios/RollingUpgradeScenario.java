@@ -8,14 +8,15 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Step;
+import io.nonet.scenarios.internal.UpgradeVersions;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.Agent;
 import io.nonet.topology.UpgradeRules;
-import io.nonet.topology.Versions;
 import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * All agents of Consul, or of Nomad, are upgraded one by one to a newer version while clients write and tasks run.
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * <p>The system properties {@code nonet.consul.rolling-upgrade} and {@code nonet.upgrade.consul} set the two versions, and the same for
  * Nomad. No other scenario uses this cluster, as it no longer matches its topology afterwards.
  */
+@ExtendWith(UpgradeVersions.class)
 @NonetTest(config = "/topologies/older.yaml", fresh = true)
 @Scenario(
         name = "rolling-upgrade",
@@ -47,7 +49,7 @@ public record RollingUpgradeScenario(Cluster cluster, Story story) implements Cl
         AgentSystem system = raft.system();
         Agent agent = system.agent();
         String older = cluster.topology().versionsOf(agent);
-        String newer = System.getProperty("nonet.upgrade." + agent.label(), Versions.DEFAULT.of(agent));
+        String newer = UpgradeVersions.target(agent);
         UpgradeRules.warnings(cluster.topology(), cluster.topology().withVersion(agent, newer))
                 .forEach(warning -> cluster.timeline().record(Step.finished(warning, Duration.ZERO)));
         premise("all agents run version " + older + ", not " + newer, () -> {

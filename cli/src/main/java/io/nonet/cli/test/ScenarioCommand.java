@@ -9,25 +9,21 @@ import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.VersionCheck;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.UpgradeRules;
 import io.nonet.topology.Versions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine.Command;
@@ -137,13 +133,11 @@ public final class ScenarioCommand extends CliCommand {
                 "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
                 "  ./nonet scenario run rolling-upgrade --system nomad --from 1.4.3 --to 1.6.3",
+                "  ./nonet scenario run half-upgraded --nomad 1.6.1 --to nomad=1.6.3",
                 "  ./nonet scenario run own-job --job web.nomad --var count=3 --key shop/level=info",
                 "  ./nonet scenario run node-drain --repeat 10 --keep always"
             })
     static final class ScenarioRunCommand extends CliCommand {
-        /** The only scenario with the options {@code --system}, {@code --from} and {@code --to}. */
-        private static final String ROLLING_UPGRADE = "rolling-upgrade";
-
         @Parameters(
                 paramLabel = "NAME",
                 arity = "1..*",
@@ -170,24 +164,8 @@ public final class ScenarioCommand extends CliCommand {
                         + " -output prints it. file() can read text files beside it. Default: a small web service.")
         private @Nullable Path job;
 
-        @Option(
-                names = "--system",
-                paramLabel = "SYSTEM",
-                description = "For " + ROLLING_UPGRADE
-                        + ": upgrade only consul or only nomad. Default: both, each on a new cluster.")
-        private @Nullable Agent system;
-
-        @Option(
-                names = "--from",
-                paramLabel = "VERSION",
-                description = "With --system: the version to upgrade from. Default: an older tested version.")
-        private @Nullable String from;
-
-        @Option(
-                names = "--to",
-                paramLabel = "VERSION",
-                description = "With --system: the version to upgrade to. Default: the default version.")
-        private @Nullable String to;
+        @Mixin
+        private final UpgradeOptions upgrade = new UpgradeOptions();
 
         @Mixin
         private final TopologyOptions options = new TopologyOptions();
@@ -211,101 +189,42 @@ public final class ScenarioCommand extends CliCommand {
             if (repeat < 1) {
                 throw wrong("--repeat: expected at least 1, found " + repeat);
             }
-            if ((system != null || from != null || to != null) && !names.contains(ROLLING_UPGRADE)) {
-                throw wrong("--system, --from, --to: expected with scenario " + ROLLING_UPGRADE + " only");
-            }
-            if (system == null && (from != null || to != null)) {
-                throw wrong("--from, --to: expected with --system consul or --system nomad");
-            }
+            upgrade.requireScenarioIn(names);
             Optional<String> cluster = settings.cluster();
-            Map<String, Topology> topologies = new LinkedHashMap<>();
-            Map<String, List<String>> words = new LinkedHashMap<>();
-            if (cluster.isEmpty()) {
-                buildImages(chosen, topologies);
-                topologies.forEach((name, topology) -> words.put(name, options.words(topology)));
-            } else {
+            if (cluster.isPresent()) {
                 options.requireNoneWith("--cluster");
                 Topology found = context.open(cluster.get()).topology();
                 chosen.forEach(scenario -> scenario.requireFit(found));
                 warn(Release.warnings(found));
             }
+            Map<String, ScenarioPlan> plans = cluster.isPresent() ? Map.of() : prepare(chosen);
+            Map<String, Topology> topologies = new HashMap<>();
+            Map<String, List<String>> words = new HashMap<>();
+            Map<String, String> tags = new HashMap<>();
+            plans.forEach((name, plan) -> {
+                topologies.put(name, plan.topology());
+                words.put(name, plan.words());
+                plan.upgrades().ifPresent(upgrades -> {
+                    upgrades.tag().ifPresent(tag -> tags.put(name, tag));
+                    upgrades.targets()
+                            .forEach((agent, version) -> System.setProperty("nonet.upgrade." + agent.label(), version));
+                });
+            });
             settings.apply(context.workingDirectory(), ownJob, words, keep);
-            Map<String, String> tags = Map.of();
-            if (system != null) {
-                applyUpgrade(system);
-                tags = Map.of(ROLLING_UPGRADE, system.label());
-            }
             return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();
         }
 
-        /** Checks that the scenarios support the chosen versions, and builds the machine images of these. */
-        private void buildImages(List<ScenarioDescription> chosen, Map<String, Topology> topologies) {
-            Set<String> warnings = new LinkedHashSet<>();
-            for (ScenarioDescription scenario : chosen) {
-                if (options.areGiven() && !scenario.topology().versions().equals(Versions.DEFAULT)) {
-                    throw wrong("--consul, --nomad: scenario " + scenario.name() + " sets its own versions: "
-                            + scenario.needs());
-                }
-                if (scenario.name().equals(ROLLING_UPGRADE)) {
-                    upgradeTopologies(scenario.topology()).forEach(context::buildNonDefaultImages);
-                    continue;
-                }
-                Topology topology = new ScenarioTopology(context, options, job != null).of(scenario);
-                topologies.put(scenario.name(), topology);
-                scenario.requireVersions(topology);
-                context.buildNonDefaultImages(topology);
-                warnings.addAll(Release.warnings(topology));
-            }
-            warn(warnings);
-        }
-
-        /**
-         * The topologies before and after a chosen upgrade, which both need machine images. Only the default topology if no upgrade is
-         * chosen.
-         *
-         * @param defaults the topology before the upgrade, unless {@code --from} chooses another version
-         * @throws ParameterException if a version is not valid, or if both are the same
-         * @throws io.nonet.cluster.EnvironmentUnusableException if this upgrade is not supported
-         */
-        private List<Topology> upgradeTopologies(Topology defaults) {
-            Agent agent = system;
-            if (agent == null || (from == null && to == null)) {
-                return List.of(defaults);
-            }
-            Topology before = with(defaults, agent, "--from", from == null ? defaults.versionsOf(agent) : from);
-            Topology after = with(before, agent, "--to", to == null ? Versions.DEFAULT.of(agent) : to);
-            if (before.equals(after)) {
-                throw wrong("--to: expected another version than " + after.versionsOf(agent)
-                        + ", the version to upgrade from");
-            }
-            VersionCheck.requireUsable(before);
-            VersionCheck.requireUpgradable(before, after);
-            warn(UpgradeRules.warnings(before, after));
-            return List.of(before, after);
-        }
-
-        private Topology with(Topology topology, Agent agent, String option, String version) {
-            try {
-                return topology.withVersions(topology.versions().with(agent, version));
-            } catch (TopologyException e) {
-                throw wrong(option + ": expected " + e.expected() + ", found " + e.found());
-            }
-        }
-
-        /** Sets the system properties from which the scenario reads the upgrade, and the command line that repeats it. */
-        void applyUpgrade(Agent agent) {
-            List<String> words = new ArrayList<>(List.of("--system", agent.label()));
-            if (from != null) {
-                System.setProperty("nonet." + agent.label() + "." + ROLLING_UPGRADE, from);
-                words.addAll(List.of("--from", from));
-            }
-            if (to != null) {
-                System.setProperty("nonet.upgrade." + agent.label(), to);
-                words.addAll(List.of("--to", to));
-            }
-            System.setProperty(
-                    "nonet.repeat." + ROLLING_UPGRADE,
-                    System.getProperty("nonet.repeat", "") + " " + HumanText.commandLine(words));
+        /** Plans all scenarios, which may refuse one, and only then builds their machine images. Returns the plans by name. */
+        private Map<String, ScenarioPlan> prepare(List<ScenarioDescription> chosen) {
+            Map<String, ScenarioPlan> plans = new LinkedHashMap<>();
+            chosen.forEach(scenario ->
+                    plans.put(scenario.name(), ScenarioPlan.of(scenario, options, upgrade, job != null, context)));
+            warn(plans.values().stream()
+                    .flatMap(ScenarioPlan::warnings)
+                    .distinct()
+                    .toList());
+            plans.values().stream().flatMap(ScenarioPlan::images).forEach(context::buildNonDefaultImages);
+            return plans;
         }
     }
 

@@ -2,11 +2,10 @@ package io.nonet.cli.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.test.ScenarioCommand.ScenarioRunCommand;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
-import io.nonet.topology.Agent;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -69,15 +68,15 @@ class ScenarioSettingsTest {
     }
 
     @Test
-    void upgradeOptionsAreSetForRollingUpgradeOnly() {
-        System.setProperty("nonet.repeat", "./nonet scenario run {scenario}");
-        CommandLine.populateCommand(new ScenarioRunCommand(), "rolling-upgrade", "--from", "1.4.3", "--to", "1.6.1")
-                .applyUpgrade(Agent.NOMAD);
+    void eachScenarioIsRepeatedWithItsOwnOptions() {
+        new ScenarioSettings()
+                .apply(
+                        Path.of("/work"),
+                        Optional.of(new ScenarioSettings().of(Path.of("/web.nomad"))),
+                        Map.of("own-job", List.of("--nomad", "1.10.5"), "ring", List.of("--config", "/my team.yaml")),
+                        Keep.NEVER);
 
-        assertThat(System.getProperty("nonet.nomad.rolling-upgrade")).isEqualTo("1.4.3");
-        assertThat(System.getProperty("nonet.upgrade.nomad")).isEqualTo("1.6.1");
-        assertThat(System.getProperty("nonet.repeat.rolling-upgrade"))
-                .isEqualTo("./nonet scenario run {scenario} --system nomad --from 1.4.3 --to 1.6.1");
-        assertThat(System.getProperty("nonet.nomad")).isNull();
+        assertThat(System.getProperty("nonet.repeat.own-job")).endsWith("{seed} --nomad 1.10.5 --job /web.nomad");
+        assertThat(System.getProperty("nonet.repeat.ring")).endsWith("{seed} --config '/my team.yaml'");
     }
 }

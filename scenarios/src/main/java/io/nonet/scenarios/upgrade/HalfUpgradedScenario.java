@@ -9,22 +9,27 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.LeaderElectionScenario;
 import io.nonet.scenarios.PartitionScenario;
+import io.nonet.scenarios.internal.UpgradeVersions;
 import io.nonet.scenarios.nomad.NodeDrainScenario;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs other scenarios in the middle of an upgrade. All followers and the last client run the newer version, the leader and the other
  * clients run the older one. So after an election a follower of the older version has to understand what a leader of the newer version
  * writes.
+ *
+ * <p>The system properties {@code nonet.consul.half-upgraded} and {@code nonet.upgrade.consul} set the two versions, and the same for Nomad.
  */
+@ExtendWith(UpgradeVersions.class)
 @NonetTest(config = "/topologies/older.yaml", fresh = true)
 @Scenario(
         name = "half-upgraded",
@@ -33,6 +38,7 @@ import org.junit.jupiter.api.Test;
 public record HalfUpgradedScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("a half-upgraded Consul survives an election and a partition")
+    @Tag("consul")
     void consulIsHalfUpgraded() {
         upgradeHalf(cluster.consulSystem());
         new LeaderElectionScenario(cluster, story).consulElectsAnotherLeaderAndLosesNothing();
@@ -41,6 +47,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
 
     @Test
     @DisplayName("a half-upgraded Nomad survives an election, a partition and a drain")
+    @Tag("nomad")
     void nomadIsHalfUpgraded() {
         upgradeHalf(cluster.nomadSystem());
         new LeaderElectionScenario(cluster, story).nomadElectsAnotherLeaderAndLosesNothing();
@@ -52,7 +59,7 @@ public record HalfUpgradedScenario(Cluster cluster, Story story) implements Clus
         Agent agent = system.agent();
         NodeSpec leader = system.leader();
         String older = cluster.topology().versionsOf(agent);
-        String newer = Versions.DEFAULT.of(agent);
+        String newer = UpgradeVersions.target(agent);
         List<NodeSpec> upgraded = new ArrayList<>(without(leader, system.servers()));
         upgraded.add(clients().get(clients().size() - 1));
         for (NodeSpec node : upgraded) {

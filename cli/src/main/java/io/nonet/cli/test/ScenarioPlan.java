@@ -1,0 +1,94 @@
+package io.nonet.cli.test;
+
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cli.test.UpgradeOptions.Upgrades;
+import io.nonet.junit.ScenarioDescription;
+import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cluster to launch for a scenario. Most scenarios count on certain nodes, and their jobs name a datacenter and clients. They get only
+ * the versions and the agents' configuration of a topology file.
+ *
+ * @param upgrades empty unless it is one of {@link UpgradeOptions#SCENARIOS}
+ * @param words the options that lead to the same plan
+ */
+record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String> words) {
+    /**
+     * Makes the plan. Tells the user if the file describes other nodes than the scenario gets, and which versions an upgrade has.
+     *
+     * @param hasOwnJob whether the user gave a job file
+     * @throws picocli.CommandLine.ParameterException if the options do not fit the scenario
+     * @throws io.nonet.cluster.EnvironmentUnusableException if the versions are not supported
+     */
+    static ScenarioPlan of(
+            ScenarioDescription scenario,
+            TopologyOptions options,
+            UpgradeOptions upgrade,
+            boolean hasOwnJob,
+            CliContext context) {
+        if (!UpgradeOptions.SCENARIOS.contains(scenario.name())) {
+            Topology topology = topology(scenario, options, hasOwnJob, context);
+            scenario.requireVersions(topology);
+            return new ScenarioPlan(topology, Optional.empty(), options.words(topology));
+        }
+        if (options.binaries().isPresent()) {
+            throw options.wrong("--binaries: expected without scenario " + scenario.name()
+                    + ", which upgrades between released versions");
+        }
+        Upgrades upgrades = upgrade.choose(topology(scenario, options, hasOwnJob, context), options, context);
+        context.terminal().say("nonet: " + scenario.name() + ": " + upgrades.text());
+        List<String> words = Stream.concat(options.words(upgrades.before()).stream(), upgrades.words().stream())
+                .toList();
+        return new ScenarioPlan(upgrades.before(), Optional.of(upgrades), words);
+    }
+
+    /** The topologies whose machine images the scenario needs. */
+    Stream<Topology> images() {
+        return Stream.concat(Stream.of(topology), upgrades.stream().flatMap(Upgrades::sources));
+    }
+
+    Stream<String> warnings() {
+        return Stream.concat(
+                Release.warnings(topology).stream(), upgrades.stream().flatMap(Upgrades::warnings));
+    }
+
+    private static Topology topology(
+            ScenarioDescription scenario, TopologyOptions options, boolean hasOwnJob, CliContext context) {
+        Optional<Topology> file = options.inFile(context);
+        if (file.filter(found -> runsOn(scenario, hasOwnJob, found)).isPresent()) {
+            return options.temporary(scenario.topology().name(), context);
+        }
+        file.map(ScenarioPlan::shape)
+                .filter(shape ->
+                        !shape.equals(shape(Topology.nineNodes())) && !shape.equals(shape(scenario.topology())))
+                .ifPresent(shape -> context.terminal()
+                        .say("nonet: scenario " + scenario.name()
+                                + " needs its own nodes; it gets only the versions and the configuration of "
+                                + options.fileName(context).orElseThrow()));
+        return options.applyTo(scenario.topology(), context);
+    }
+
+    private static boolean runsOn(ScenarioDescription scenario, boolean hasOwnJob, Topology file) {
+        return switch (scenario.name()) {
+            // It drains a client, so the job needs a second one.
+            case ScenarioSettings.OWN_JOB -> hasOwnJob && file.nomadClients().size() >= 2;
+            case "leader-election" ->
+                file.consulServers().size() >= 3 && file.nomadServers().size() >= 3;
+            default -> false;
+        };
+    }
+
+    private static List<Object> shape(Topology topology) {
+        return List.of(
+                topology.nodes(),
+                topology.datacenter(),
+                topology.region(),
+                topology.drivers(),
+                topology.raftMultiplier());
+    }
+}
