@@ -137,7 +137,7 @@
                     </environmentVariables>
                     <systemPropertyVariables>
                         <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
-                        <nonet.repeat>mvn -B verify -pl scenarios -am -Dit.test={test} -Dnonet.seed={seed}</nonet.repeat>
+                        <nonet.repeat>mvn -B verify -pl scenarios -am -Dit.test={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
                         <logback.configurationFile>${project.basedir}/src/test/resources/logback-test.xml</logback.configurationFile>
                     </systemPropertyVariables>
                 </configuration>
@@ -173,7 +173,7 @@
                             <skipITs>${skipExtensionTests}</skipITs>
                             <forkCount>${scenarios.forks}</forkCount>
                             <systemPropertyVariables>
-                                <nonet.repeat>mvn -B verify -pl scenarios -am -DskipScenarios -DskipExtensionTests=false -Dit.test={test} -Dnonet.seed={seed}</nonet.repeat>
+                                <nonet.repeat>mvn -B verify -pl scenarios -am -DskipScenarios -DskipExtensionTests=false -Dit.test={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
                             </systemPropertyVariables>
                         </configuration>
                     </execution>

@@ -88,7 +88,8 @@ record RunSettings(
 
     /**
      * The command that repeats one test with the same seed, from {@code nonet.repeat.NAME} or {@code nonet.repeat}. Replaces
-     * {@code {test}} with {@code Class#method}, {@code {scenario}} with the name of its {@link Scenario}, and {@code {seed}}.
+     * {@code {test}} with {@code Class#method}, {@code {scenario}} with the name of its {@link Scenario}, {@code {seed}}, and
+     * {@code {versions}} with the properties that choose its versions, each after a space.
      */
     String repeatCommand(Class<?> test, String method, long seed) {
         String name = test.getName() + "#" + method;
@@ -104,6 +105,7 @@ record RunSettings(
         return properties
                 .getProperty("nonet.repeat." + scenario, properties.getProperty("nonet.repeat", defaultCommand))
                 .replace("{scenario}", scenario)
+                .replace("{versions}", versions)
                 // Quoted, because the name of a nested class contains a dollar sign.
                 .replace("{test}", name.contains("$") ? "'" + name + "'" : name)
                 .replace("{seed}", Long.toString(seed));

@@ -84,6 +84,10 @@ class RunSettingsTest {
 
         assertThat(RunSettings.of(properties).repeatCommand(String.class, "works", 7))
                 .endsWith("=7 -Dnonet.nomad.java.lang.String=1.10.5 -Dnonet.upgrade.nomad=1.11.3");
+
+        properties.setProperty("nonet.repeat", "mvn verify{versions}");
+        assertThat(RunSettings.of(properties).repeatCommand(String.class, "works", 7))
+                .isEqualTo("mvn verify -Dnonet.nomad.java.lang.String=1.10.5 -Dnonet.upgrade.nomad=1.11.3");
     }
 
     @Test
