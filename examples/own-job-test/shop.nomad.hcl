@@ -66,7 +66,7 @@ job "shop" {
 
       resources {
         cpu    = 50
-        memory = 32
+        memory = 128
       }
     }
   }

@@ -39,7 +39,7 @@ job "units" {
 
       resources {
         cpu    = 20
-        memory = 10
+        memory = 128
       }
     }
   }

@@ -15,6 +15,7 @@ import io.nonet.architecture.HouseRules;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Timeline;
@@ -91,6 +92,7 @@ class ArchitectureTest {
                         ConsulClient.class.getPackageName(),
                         NomadClient.class.getPackageName(),
                         Cluster.class.getPackageName(),
+                        Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
                         NonetExtension.class.getPackageName(),
                         Timeline.class.getPackageName());

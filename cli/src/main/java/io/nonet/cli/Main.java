@@ -23,6 +23,7 @@ import io.nonet.cli.launch.VersionsCommand;
 import io.nonet.cli.test.JudgeCommand;
 import io.nonet.cli.test.ReportCommand;
 import io.nonet.cli.test.ScenarioCommand;
+import io.nonet.cli.test.SelftestCommand;
 import io.nonet.cli.test.TortureCommand;
 import io.nonet.cli.test.TryCommand;
 import io.nonet.cli.use.EnvCommand;
@@ -98,6 +99,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("down", RemovalCommands.Down::new);
         COMMANDS.put("sweep", RemovalCommands.Sweep::new);
         COMMANDS.put("doctor", DoctorCommand::new);
+        COMMANDS.put("selftest", SelftestCommand::new);
         COMMANDS.put("versions", VersionsCommand::new);
         COMMANDS.put("completion", CompletionCommand::new);
         COMMANDS.put("hold-ways", HoldTunnelsCommand::new);

@@ -16,6 +16,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.Release;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -131,9 +132,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 .toList();
         // Most clusters are not affected, so this rarely calls the engine.
         return !affected.isEmpty() && "2".equals(info().getCGroupVersion())
-                ? List.of("On hosts with cgroup v2, as here, Nomad " + String.join(" and ", affected)
-                        + " takes running tasks' access to /dev away whenever another task starts or ends;"
-                        + " fixed in 1.4.11, 1.5.7 and 1.6.0.")
+                ? List.of("On hosts with cgroup v2, as here, Nomad " + String.join(" and ", affected) + " "
+                        + VersionFacts.LOSES_DEVICES.behaviour() + "; fixed in 1.4.11, 1.5.7 and 1.6.0.")
                 : List.of();
     }
 

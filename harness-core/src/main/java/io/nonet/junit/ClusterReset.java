@@ -9,8 +9,10 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.client.nomad.HostVolumes.Volume;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Namespaces;
+import io.nonet.client.nomad.NodePools;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
@@ -22,10 +24,14 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFact;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>all services of each node are running;
- *   <li>Nomad has no jobs, allocations, deployments or variables in any namespace, and only the default namespace; its clients are
+ *   <li>Nomad has no jobs, allocations, deployments, variables or dynamic host volumes in any namespace, only the default
+ *       namespace, and no node pool without a client; its clients are
  *       eligible and have one registration each, and its scheduler has the default settings;
  *   <li>Consul has no keys, sessions, nodes, services or checks except those of the cluster itself;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
@@ -181,7 +188,9 @@ final class ClusterReset {
                 nomad.nodes().setEligible(node.id(), true);
             }
         }
-        for (Allocation allocation : allNamespaces.allocations().list()) {
+        List<Allocation> allocations = allNamespaces.allocations().list();
+        new Workarounds(cluster.topology(), nomad).stopSkippedGroups(allocations);
+        for (Allocation allocation : allocations) {
             found.add("allocation " + allocation.name() + " on " + allocation.nodeName() + ", "
                     + allocation.clientStatus());
         }
@@ -197,7 +206,28 @@ final class ClusterReset {
             nomad.collectGarbage();
             return found;
         }
-        // Last, because Nomad deletes only empty namespaces.
+        return removeUnused(cluster.topology(), nomad);
+    }
+
+    /** Removes what Nomad deletes only once no job uses it. Returns what there was. */
+    static List<String> removeUnused(Topology topology, NomadClient nomad) {
+        List<String> found = new ArrayList<>();
+        if (allServers(topology, VersionFacts.DYNAMIC_HOST_VOLUMES)) {
+            for (Volume volume : nomad.inNamespace("*").hostVolumes().list()) {
+                found.add("Nomad's host volume " + volume.name());
+                nomad.inNamespace(volume.namespace()).hostVolumes().delete(volume.id());
+            }
+        }
+        if (allServers(topology, VersionFacts.NODE_POOLS)) {
+            nomad.nodePools().list().stream()
+                    .filter(pool -> !NodePools.BUILT_IN.contains(pool)
+                            && nomad.nodePools().nodes(pool).isEmpty())
+                    .forEach(pool -> {
+                        found.add("Nomad's node pool " + pool);
+                        nomad.nodePools().delete(pool);
+                    });
+        }
+        // Last: a namespace would leave its volumes behind.
         nomad.namespaces().list().stream()
                 .filter(namespace -> !namespace.equals(Namespaces.DEFAULT))
                 .forEach(namespace -> {
@@ -205,6 +235,10 @@ final class ClusterReset {
                     nomad.namespaces().delete(namespace);
                 });
         return found;
+    }
+
+    private static boolean allServers(Topology topology, VersionFact fact) {
+        return topology.nomadServers().stream().allMatch(server -> fact.holdsOn(topology, server));
     }
 
     private List<String> cleanConsul() {

@@ -94,6 +94,15 @@ public final class ClusterRun implements AutoCloseable {
         return run.cluster();
     }
 
+    /**
+     * Resets the cluster, as between two tests: removes jobs, keys and all else that was added.
+     *
+     * @throws RuntimeException if that fails; the message says what is left
+     */
+    public void reset() {
+        new ClusterReset(run.cluster()).run();
+    }
+
     /** Records the verdict, saves the nodes' logs and state unless the run has passed, and gives the cluster back. */
     public void finish(Verdict verdict, String reason) {
         run.finish(verdict == Verdict.PASSED ? null : new NotPassed(verdict, reason));

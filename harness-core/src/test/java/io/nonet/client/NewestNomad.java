@@ -10,6 +10,7 @@ import io.nonet.client.nomad.DriverState;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.EventFilter;
 import io.nonet.client.nomad.EventStreamEnd;
+import io.nonet.client.nomad.HostVolumes;
 import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
@@ -309,6 +310,7 @@ final class NewestNomad {
                         new DispatchedJob("web/d-1", "6b3f", 8)),
                 new Endpoint(
                         "job/periodic/force", "{+EvalID:'6b3f', Index:9}", () -> jobs.launchPeriodic("web"), "6b3f"),
+                new Endpoint("job/evaluate", "{+EvalID:'6b3f', Warnings:''}", () -> jobs.evaluate("web"), "6b3f"),
                 new Endpoint(
                         "jobs",
                         """
@@ -422,6 +424,16 @@ final class NewestNomad {
                         "[{+Name:'default', Capabilities:null, NodePoolConfiguration:null}]",
                         () -> nomad.namespaces().list(),
                         List.of("default")),
+                new Endpoint(
+                        "node/pools",
+                        "[{+Name:'all', Meta:null, SchedulerConfiguration:null}]",
+                        () -> nomad.nodePools().list(),
+                        List.of("all")),
+                new Endpoint(
+                        "volumes",
+                        "[{+ID:'7a', +Namespace:'default', +Name:'orders', PluginID:'mkdir', CapacityBytes:0, State:'ready'}]",
+                        () -> nomad.hostVolumes().list(),
+                        List.of(new HostVolumes.Volume("7a", "default", "orders"))),
                 new Endpoint(
                         "service",
                         "[{+ID:'i', +NodeID:'ff38', +AllocID:'5460', +Address:'10.83.7.17', +Port:80, Tags:null}]",

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * One server is cut off from all other nodes. If it is the leader, the others replace it. If it is a follower, writes go on. An
- * isolated follower becomes a candidate again and again, so its return may cause an election: HashiCorp's Raft v1.3.11 has no
- * pre-vote.
+ * isolated follower becomes a candidate again and again, so its return may cause an election, unless it holds pre-votes.
  */
 @NonetTest
 @Scenario(

@@ -14,8 +14,10 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.scenarios.WriteTraffic.Writer;
+import io.nonet.scenarios.internal.RaftLog;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +28,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Steps and checks that scenarios share about the servers of Consul or Nomad, which elect a leader by Raft. */
@@ -46,12 +47,6 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
      * entries again only once gossip has reconnected to it, which gossip tries every 30 s.
      */
     private static final Duration CAUGHT_UP_WITHIN = SOON.plusSeconds(30);
-
-    /** The log message of HashiCorp's Raft when a server becomes a follower, candidate or leader. */
-    private static final Pattern NEW_STATE =
-            Pattern.compile("entering (\\w+) state: .*?(?:term=(\\d+))?$", Pattern.MULTILINE);
-    /** A server that is cut off writes this much in some minutes. */
-    private static final int LOG_LINES = 2000;
 
     public static RaftStory consul(Cluster cluster, Story story) {
         return new RaftStory(cluster, story, cluster.consulSystem());
@@ -179,12 +174,12 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
 
     /**
      * Cuts a minority off from the leader, but not from all of its followers. The leader stays, and the minority's candidates lose their
-     * elections until they return, which makes the leader step down.
+     * elections until they return, which makes the leader step down unless they hold pre-votes.
      *
      * <p>By {@code raft.go} of HashiCorp's Raft v1.3.11: {@code checkLeaderLease} keeps a leader in office while a majority answers,
      * counting itself. A follower that knows a leader refuses its vote without looking at the candidate's term ({@code requestVote}), so
-     * the minority's rising terms do not spread. They do once the minority hears the leader again, since there is no pre-vote: its
-     * answer to {@code AppendEntries} has the later term, and the leader steps down ({@code handleStaleTerm}).
+     * the minority's rising terms do not spread. They do once the minority hears the leader again: its answer to {@code
+     * AppendEntries} has the later term, and the leader steps down ({@code handleStaleTerm}). With pre-vote their terms do not rise.
      *
      * @param majority the leader first, then the servers that are still connected to it both ways
      */
@@ -198,16 +193,24 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             premise("the fault took effect", cut::awaitEffect);
             premise(
                     "the minority stood for election",
-                    await("later terms of " + listed(minority), SOON),
+                    await("two elections of " + listed(minority), SOON),
                     () -> assertThat(minority)
-                            .extracting(server -> lastCandidateTerm(log(server)))
-                            .allMatch(later -> later > term, "later than " + term));
+                            .allMatch(server -> log(server).holdsPreVotes(term).isPresent(), "twice a candidate"));
             checkNothingAcknowledged(minority);
             awaitWrites("by the majority", traffic, now());
             checkSameLeader(leader, term, majority);
             checkNoLeader(minority);
             checkNoWriteFailed(traffic, cut);
-            checkLaterTerm("the return of the minority caused an election", healNetwork(cut), term);
+            boolean keptTheirTerm = minority.stream().allMatch(server -> holdsPreVotes(server, term));
+            NodeSpec afterwards = healNetwork(cut);
+            if (keptTheirTerm) {
+                check("with pre-vote the return of the minority caused no election", () -> {
+                    assertThat(afterwards).as("leader").isEqualTo(leader);
+                    assertThat(recordLeader(afterwards)).as("Raft term").isEqualTo(term);
+                });
+            } else {
+                checkLaterTerm("the return of the minority caused an election", afterwards, term);
+            }
         });
     }
 
@@ -318,35 +321,23 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
                 "none of " + listed(servers) + " leads",
                 await("no leader among " + listed(servers), SOON),
                 () -> assertThat(servers)
-                        .extracting(server -> lastState(log(server)))
+                        .extracting(server -> log(server).lastState())
                         .isSubsetOf(Optional.of("follower"), Optional.of("candidate")));
     }
 
-    /**
-     * The last lines that a server's agent has logged.
-     *
-     * <p>Scenarios read the Raft state of an isolated server from here, not from its API: Consul's agent does not answer while it
-     * registers something ({@code local.State.SyncChanges} holds its lock while it calls the leader), and where packets are dropped
-     * that takes up to a minute.
-     */
-    private String log(NodeSpec server) {
-        return cluster.machine(server).log(system.service(), LOG_LINES);
+    private RaftLog log(NodeSpec server) {
+        return RaftLog.of(cluster, system, server);
     }
 
-    /** The Raft state that a server entered last, such as {@code candidate}; empty if it logged none. */
-    static Optional<String> lastState(String log) {
-        return NEW_STATE.matcher(log).results().map(state -> state.group(1)).reduce((earlier, later) -> later);
-    }
-
-    /** The latest term in which a server was a candidate; 0 if it never was. */
-    static long lastCandidateTerm(String log) {
-        return NEW_STATE
-                .matcher(log)
-                .results()
-                .filter(state -> state.group(2) != null)
-                .mapToLong(state -> Long.parseLong(state.group(2)))
-                .max()
-                .orElse(0);
+    /** Whether a server that is cut off holds pre-votes. It goes by the log, since Consul's configuration can turn them off. */
+    private boolean holdsPreVotes(NodeSpec server, long term) {
+        boolean seen = log(server).holdsPreVotes(term).orElseThrow();
+        if (seen != VersionFacts.preVote(system.agent()).holdsOn(cluster.topology(), server)) {
+            story.warn(system.agent().title() + " "
+                    + cluster.topology().versions(server).of(system.agent()) + (seen ? " holds" : " holds no")
+                    + " pre-votes, unlike what Nonet knows of that version.");
+        }
+        return seen;
     }
 
     /** Writes to servers that are cut off, and checks that they acknowledge nothing. */

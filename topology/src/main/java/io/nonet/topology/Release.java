@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A release of Consul or Nomad and what is known about it. Holds the only list of tested versions and of versions to avoid.
+ * A release of Consul or Nomad and what is known about it. Holds the only list of tested versions; the rest is from {@link VersionFacts}.
  *
  * @param version such as {@code 1.14.3}
  * @param remark why it is refused or doubtful, as the end of a sentence that begins with its name; else empty
@@ -27,36 +27,22 @@ public record Release(Agent agent, String version, Standing standing, String rem
         REFUSED
     }
 
-    /** For Consul since 1.20 and Nomad since 1.9: their servers ask whether they would win before they start an election. */
-    private static final String PRE_VOTE =
-            " Its servers use Raft's pre-vote; Nonet's limits on the time of elections were checked without it.";
-
-    /** All tested, doubtful and refused releases. The problems are from the agents' changelogs, and from reports of their users. */
-    public static final List<Release> KNOWN = List.of(
+    private static final List<Release> TESTED = List.of(
             new Release(CONSUL, "1.13.9", Standing.TESTED, ""),
             new Release(CONSUL, "1.14.3", Standing.TESTED, ""),
             new Release(NOMAD, "1.4.3", Standing.TESTED, ""),
             new Release(NOMAD, "1.5.6", Standing.TESTED, ""),
             new Release(NOMAD, "1.6.1", Standing.TESTED, ""),
-            new Release(NOMAD, "1.6.3", Standing.TESTED, ""),
-            doubtful(CONSUL, "1.19.0", "gives wrong answers to some DNS queries for SRV records"),
-            doubtful(CONSUL, "1.19.1", "gives wrong answers to some DNS queries for SRV records"),
-            doubtful(CONSUL, "1.21.5", "refuses keys with a space, a colon or a percent sign"),
-            doubtful(CONSUL, "1.22.4", "ends blocking queries after 30 s"),
-            doubtful(NOMAD, "1.5.0", "removes containers that tasks with their own network need to restart"),
-            doubtful(NOMAD, "1.5.4", "collects no logs for some tasks after an upgrade to it"),
-            doubtful(NOMAD, "1.7.0", "does not replicate all encryption keys to its followers"),
-            doubtful(NOMAD, "1.7.1", "detects a wrong speed for some CPUs"),
-            refused(NOMAD, "1.9.2", "can lose all server state when it starts"),
-            refused(
-                    NOMAD,
-                    "1.9.3",
-                    "does not purge stopped jobs on request, so tests would not start on a clean cluster"));
+            new Release(NOMAD, "1.6.3", Standing.TESTED, ""));
 
-    /** The oldest supported versions, each with the reason why older ones are refused. */
-    private static final List<Release> OLDEST = List.of(
-            refused(CONSUL, "1.12.0", "does not support the tls configuration block, which Nonet needs"),
-            refused(NOMAD, "1.4.0", "does not support Nomad variables, which Nonet resets between tests"));
+    /** All tested releases, and those that are doubtful or refused by name. */
+    public static final List<Release> KNOWN = Stream.concat(
+                    TESTED.stream(),
+                    VersionFacts.ALL.stream()
+                            .filter(fact -> fact.standing() != Standing.UNTESTED)
+                            .flatMap(fact -> fact.singleVersions().stream().map(version -> of(fact.agent(), version))))
+            .distinct()
+            .toList();
 
     /** Both releases of a pair. */
     public static List<Release> of(Versions versions) {
@@ -78,17 +64,26 @@ public record Release(Agent agent, String version, Standing standing, String rem
                     agent, version, Standing.REFUSED, "is an Enterprise release, which needs a license to start");
         }
         // A custom build has the bugs of the release it was built from, but was not tested.
-        String number = version.replaceFirst("[-+].*", "");
-        return KNOWN.stream()
-                .filter(known -> known.agent == agent
-                        && known.version.equals(known.standing == Standing.TESTED ? version : number))
-                .findFirst()
-                .or(() -> OLDEST.stream()
-                        .filter(oldest -> oldest.agent == agent
-                                && !VersionNumber.of(version).isAtLeast(oldest.version))
-                        .findFirst())
-                .map(known -> new Release(agent, version, known.standing, known.remark))
-                .orElse(new Release(agent, version, Standing.UNTESTED, ""));
+        List<VersionFact> facts = VersionFacts.of(agent, version);
+        for (Standing bad : List.of(Standing.REFUSED, Standing.DOUBTFUL)) {
+            String remark = facts.stream()
+                    .filter(fact -> fact.standing() == bad)
+                    .map(VersionFact::behaviour)
+                    .collect(Collectors.joining(", and "));
+            if (!remark.isEmpty()) {
+                return new Release(agent, version, bad, remark);
+            }
+        }
+        Release tested = new Release(agent, version, Standing.TESTED, "");
+        return TESTED.contains(tested) ? tested : new Release(agent, version, Standing.UNTESTED, "");
+    }
+
+    /** The releases of a cluster that were never tested, such as {@code Nomad 1.10.5}; empty if there are none. */
+    public static Optional<String> untested(Topology topology) {
+        return of(topology).stream()
+                .filter(release -> release.standing != Standing.TESTED)
+                .map(release -> release.agent.title() + " " + release.version)
+                .reduce((some, more) -> some + " and " + more);
     }
 
     /** Warnings about the releases that a cluster runs, in sentences; none for tested ones. */
@@ -106,29 +101,25 @@ public record Release(Agent agent, String version, Standing standing, String rem
             case TESTED -> Optional.empty();
             case UNTESTED ->
                 Optional.of(name + " was never tested with Nonet; tested versions: "
-                        + KNOWN.stream()
-                                .filter(known -> known.agent == agent && known.standing == Standing.TESTED)
+                        + TESTED.stream()
+                                .filter(known -> known.agent == agent)
                                 .map(Release::version)
                                 .collect(Collectors.joining(", "))
-                        + "." + (isAtLeast(agent == CONSUL ? "1.20.0" : "1.9.0") ? PRE_VOTE : ""));
+                        + "."
+                        + (wasRead()
+                                ? ""
+                                : " Nonet knows nothing of versions after " + VersionFacts.newestRead(agent) + ".")
+                        + " nonet selftest shows what works on it.");
             case DOUBTFUL, REFUSED -> Optional.of(name + " " + remark + ".");
         };
     }
 
-    private boolean isAtLeast(String other) {
-        return VersionNumber.of(version).isAtLeast(other);
+    private boolean wasRead() {
+        return VersionNumber.of(VersionFacts.newestRead(agent)).isAtLeast(version);
     }
 
     /** Whether it is a Nomad whose tasks lose access to devices on cgroup v2; fixed in 1.4.11, 1.5.7 and 1.6.0. */
     public boolean losesDevicesOnCgroup2() {
-        return agent == NOMAD && !isAtLeast("1.6.0") && !isAtLeast(isAtLeast("1.5.0") ? "1.5.7" : "1.4.11");
-    }
-
-    private static Release doubtful(Agent agent, String version, String remark) {
-        return new Release(agent, version, Standing.DOUBTFUL, remark);
-    }
-
-    private static Release refused(Agent agent, String version, String remark) {
-        return new Release(agent, version, Standing.REFUSED, remark);
+        return agent == NOMAD && VersionFacts.LOSES_DEVICES.holdsFor(version);
     }
 }

@@ -27,8 +27,10 @@ public final class UpgradeRules {
                     NOMAD,
                     true,
                     "servers from 1.9 on refuse clients older than 1.6",
-                    (older, newer) ->
-                            !older.server && newer.server && !older.isAtLeast("1.6") && newer.isAtLeast("1.9")),
+                    (older, newer) -> !older.server
+                            && newer.server
+                            && !older.isAtLeast("1.6")
+                            && newer.has(VersionFacts.REFUSES_OLD_CLIENTS)),
             new Rule(
                     NOMAD,
                     true,
@@ -36,6 +38,13 @@ public final class UpgradeRules {
                     (older, newer) ->
                             older.server && newer.server && !older.isAtLeast("1.3") && newer.isAtLeast("1.4")),
             new Rule(NOMAD, false, "HashiCorp tests and supports neighbouring minor versions only", minorsApart(2)),
+            new Rule(
+                    CONSUL,
+                    false,
+                    "the newer agents may list failing instances as passing when an older server answers",
+                    (older, newer) -> older.server && gains(VersionFacts.SERVERS_FILTER_HEALTH, older, newer)),
+            preVote(CONSUL),
+            preVote(NOMAD),
             new Rule(CONSUL, false, MAJOR_UPGRADE, UpgradeRules::differInMajorVersion),
             new Rule(NOMAD, false, MAJOR_UPGRADE, UpgradeRules::differInMajorVersion));
 
@@ -58,6 +67,10 @@ public final class UpgradeRules {
 
         boolean isAtLeast(String other) {
             return number().isAtLeast(other);
+        }
+
+        boolean has(VersionFact fact) {
+            return fact.holdsFor(version);
         }
     }
 
@@ -111,6 +124,19 @@ public final class UpgradeRules {
     private static Stream<Installed> installed(Agent agent, Topology topology) {
         return topology.nodes(agent).stream()
                 .map(node -> new Installed(topology.versions(node).of(agent), node.role() == agent.servers()));
+    }
+
+    /** An older server closes the connection on a pre-vote, which counts as a refusal: {@code preElectSelf} of HashiCorp's Raft v1.7. */
+    private static Rule preVote(Agent agent) {
+        return new Rule(
+                agent,
+                false,
+                "the older servers answer no pre-vote, so an election may fail while the newer ones have no majority of their own",
+                (older, newer) -> older.server && newer.server && gains(VersionFacts.preVote(agent), older, newer));
+    }
+
+    private static boolean gains(VersionFact fact, Installed older, Installed newer) {
+        return !older.has(fact) && newer.has(fact);
     }
 
     /** Whether the first one is at least so many minor versions older, with the same major version. */

@@ -30,12 +30,12 @@ public record Versions(String consul, String nomad) {
 
     /** Whether Consul's servers open one more gRPC port unless {@code ports.grpc_tls} is -1. Older versions refuse that key. */
     public boolean hasGrpcTlsPort() {
-        return consulAtLeast(1, 14);
+        return VersionFacts.GRPC_TLS_PORT.holdsFor(consul);
     }
 
     /** Whether job files use {@code disconnect} instead of {@code max_client_disconnect}, which Nomad 1.10 silently ignores. */
     public boolean hasDisconnectBlock() {
-        return VersionNumber.of(nomad).isAtLeast("1.8");
+        return VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad);
     }
 
     /** These versions, with that of one agent replaced. */

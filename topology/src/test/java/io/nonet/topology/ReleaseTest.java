@@ -3,7 +3,6 @@ package io.nonet.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.topology.Release.Standing;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +22,8 @@ class ReleaseTest {
         "1.6.1-own.0123456789ab, UNTESTED",
         "1.3.16, REFUSED",
         "1.7.0, DOUBTFUL",
+        "1.11.2, DOUBTFUL",
+        "1.11.3, UNTESTED",
         "1.9.2, REFUSED",
         "1.9.2-own.0123456789ab, REFUSED",
         "1.10.0+ent, REFUSED"
@@ -35,12 +36,11 @@ class ReleaseTest {
     void warningsAreSentences() {
         assertThat(Release.warnings(Topology.nineNodes().withVersions(new Versions("1.15.4", "1.9.2"))))
                 .containsExactly(
-                        "Consul 1.15.4 was never tested with Nonet; tested versions: 1.13.9, 1.14.3.",
+                        "Consul 1.15.4 was never tested with Nonet; tested versions: 1.13.9, 1.14.3. nonet selftest shows what works on it.",
                         "Nomad 1.9.2 can lose all server state when it starts.");
-        assertThat(List.of(Release.of(Agent.NOMAD, "1.9.0"), Release.of(Agent.CONSUL, "1.20.0")))
-                .allSatisfy(release -> assertThat(release.warning().orElseThrow())
-                        .endsWith("limits on the time of elections were checked without it."));
-        assertThat(Release.of(Agent.NOMAD, "1.8.4").warning().orElseThrow()).endsWith("1.6.1, 1.6.3.");
+        assertThat(Release.of(Agent.NOMAD, "2.0.5").warning().orElseThrow()).doesNotContain("knows nothing");
+        assertThat(Release.of(Agent.NOMAD, "2.1.0").warning().orElseThrow()).contains("after 2.0.5");
+        assertThat(Release.of(Agent.NOMAD, "1.11.0").remark()).contains("one group", "deployment");
     }
 
     @ParameterizedTest

@@ -41,6 +41,10 @@ class UpgradeRulesTest {
             NOMAD  | 1.4.3  | 1.6.1 | Nomad 1.6.1 and 1.4.3 in one cluster: HashiCorp tests and supports neighbouring minor versions only.
             NOMAD  | 1.11.2 | 2.0.0 | Nomad 2.0.0 and 1.11.2 in one cluster: a new major version may need more steps; see HashiCorp's upgrade guide.
             CONSUL | 1.13.9 | 1.15.4 |
+            CONSUL | 1.18.2 | 1.19.2 | Consul 1.19.2 and 1.18.2 in one cluster: the newer agents may list failing instances as passing when an older server answers.
+            CONSUL | 1.19.2 | 1.20.1 |
+            NOMAD  | 1.8.4  | 1.9.7 | Nomad 1.9.7 and 1.8.4 in one cluster: the older servers answer no pre-vote, so an election may fail while the newer ones have no majority of their own.
+            NOMAD  | 1.9.7  | 1.10.5 |
             """)
     void warnsOfUntestedUpgrades(Agent agent, String from, String to, String warning) {
         assertThat(UpgradeRules.warnings(NINE.withVersion(agent, from), NINE.withVersion(agent, to)))

@@ -20,6 +20,7 @@ import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.RunRecord;
 import io.nonet.digitalocean.api.DigitalOceanException;
 import io.nonet.docker.DockerProvisioner;
+import io.nonet.observe.Judged;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.Verdict;
 import io.nonet.topology.Addresses;
@@ -105,7 +106,7 @@ public record Launch(
                 }
             } catch (RuntimeException | Error e) {
                 interruptible.handler.blockIfEnding();
-                Verdict verdict = e instanceof EnvironmentUnusableException ? Verdict.UNSUPPORTED : Verdict.FAILED;
+                Verdict verdict = e instanceof Judged judged ? judged.verdict() : Verdict.FAILED;
                 finish(interruptible.record, verdict, String.valueOf(e.getMessage()), context.terminal());
                 if (interruptible.reserved) {
                     sayKept();

@@ -32,6 +32,8 @@ import java.util.function.Consumer;
  * @param platform this computer's platform, as {@link HashicorpReleases#platform} names it
  */
 public record AgentBinaries(Path cache, String platform, Images images, HashicorpReleases releases) {
+    /** The name of the folder in which a program that does not start here is replaced with that of the nodes. */
+    public static final String ON_NODE = "on-node";
     /** macOS may scan a new program for some seconds before it starts. */
     private static final int START_SECONDS = 30;
 
@@ -95,7 +97,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
      */
     Path working(Versions versions, boolean onDocker, Consumer<String> warnings) {
         Path folder = folder(versions);
-        Path replaced = folder.resolve(onDocker ? "on-node" : "working");
+        Path replaced = folder.resolve(onDocker ? ON_NODE : "working");
         try {
             Map<Agent, String> failures = new EnumMap<>(Agent.class);
             for (Agent agent : Agent.values()) {

@@ -94,6 +94,15 @@ public final class Jobs {
                 .send();
     }
 
+    /** Has the scheduler look at a job again; returns the id of the evaluation. Nomad refuses it for a periodic or parameterized job. */
+    public String evaluate(String id) {
+        return api.post("/v1/job/{job}/evaluate", id)
+                .json(Map.of("JobID", id))
+                .send()
+                .field("EvalID")
+                .asText();
+    }
+
     /** Dispatches a parameterized job with this payload, which may be empty, and this meta data. */
     public DispatchedJob dispatch(String id, byte[] payload, Map<String, String> meta) {
         ObjectNode request = Json.object();

@@ -104,6 +104,14 @@ public final class NomadClient {
         return new Nodes(api);
     }
 
+    public NodePools nodePools() {
+        return new NodePools(api);
+    }
+
+    public HostVolumes hostVolumes() {
+        return new HostVolumes(api);
+    }
+
     public Namespaces namespaces() {
         return new Namespaces(api);
     }

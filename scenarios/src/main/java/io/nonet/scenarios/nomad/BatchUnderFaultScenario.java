@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -125,6 +126,7 @@ public record BatchUnderFaultScenario(Cluster cluster, Story story) implements B
                     "time-to-restart-work-elsewhere",
                     down,
                     () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(begun));
+            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
             jobsToAwait.get().forEach(job -> awaitEnded(job, UNIT_TIME.plus(KNOWN)));
             check("only interrupted work was started again", () -> assertThat(marks().timesBegun(Set.of()))
                     .isEqualTo(begun));

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Node.LastDrain;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
@@ -78,7 +79,10 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** Makes the client eligible for new work. */
     public void end() {
-        step("make " + node.name() + " eligible again", () -> nodes().setEligible(id(), true));
+        step("make " + node.name() + " eligible again", () -> {
+            nodes().setEligible(id(), true);
+            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
+        });
         cluster.timeline().record(new NodeState(node.name(), Optional.empty(), State.UP));
     }
 

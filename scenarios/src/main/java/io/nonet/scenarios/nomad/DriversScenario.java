@@ -1,5 +1,6 @@
 package io.nonet.scenarios.nomad;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +11,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.ProgramImage;
 import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
@@ -47,24 +49,22 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
     private static final double TOLERANCE = 1.5;
 
     private static final String IMAGE = "nonet/shell:1";
-    private static final String MAKE_IMAGE = """
-            set -eo pipefail
-            programs='/usr/bin/bash /usr/bin/grep /usr/bin/head /usr/bin/sleep /usr/bin/tail'
-            libraries=$(ldd $programs | grep -o '/lib[^ ]*' | sort -u)
-            folder=$(mktemp --directory)
-            # Not straight from the machine: tar fails where Nomad links or unlinks a file for the driver exec meanwhile.
-            cp --dereference --parents $programs $libraries $folder
-            tar --create --directory $folder $(ls $folder) | docker import - %s
-            rm --recursive $folder
-            """.formatted(IMAGE);
-
     /** For each task of the driver {@code exec} Nomad copies the machine's /usr, which takes 13 s on two idle cores. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /** Gives each client's Docker engine an image with bash and a few programs of the machine, which needs no registry. */
     @BeforeEach
     void loadImage() {
-        step("load an image into the Docker engine of each client", () -> onEachClient("bash", "-c", MAKE_IMAGE));
+        step(
+                "load an image into the Docker engine of each client",
+                () -> ProgramImage.load(
+                        cluster,
+                        IMAGE,
+                        "/usr/bin/bash",
+                        "/usr/bin/grep",
+                        "/usr/bin/head",
+                        "/usr/bin/sleep",
+                        "/usr/bin/tail"));
     }
 
     /** Each test must wait until its containers have ended: an image that a task still runs cannot be removed. */
@@ -90,7 +90,7 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
             check("Nomad logs stderr of the " + driver + " task separately", () -> assertThat(task.errors())
                     .containsExactly("a complaint"));
         });
-        step("stop the job", () -> cluster.nomad().jobs().stop(job.id(), false));
+        step("stop the job", () -> job.stop(SOON));
         awaitEnded(job);
         EXPECTED_OUTPUT.keySet().forEach(driver -> {
             Task task = Task.of(job, driver);
@@ -187,10 +187,18 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
      * The task's hard CPU limit in cores, as Nomad 1.4.3 sets it for a container: the client's cores × the task's {@code cpu} / the
      * client's total ({@code drivers/docker/driver.go}).
      */
-    private static double hardLimit(Node client, JobSpec job) {
-        Map<String, String> attributes = client.attributes();
+    private double hardLimit(Node client, JobSpec job) {
         return job.json().at("/TaskGroups/0/Tasks/0/Resources/CPU").asLong()
-                / Double.parseDouble(attributes.getOrDefault("cpu.totalcompute", "0"))
-                * Long.parseLong(attributes.getOrDefault("cpu.numcores", "0"));
+                / Double.parseDouble(attribute(client, "cpu.totalcompute"))
+                * Long.parseLong(attribute(client, "cpu.numcores"));
+    }
+
+    private String attribute(Node client, String name) {
+        String version = cluster.topology()
+                .versions(cluster.topology().node(client.name()))
+                .nomad();
+        premise("Nomad " + version + " reports the attribute " + name, () -> assertThat(client.attributes())
+                .containsKey(name));
+        return requireNonNull(client.attributes().get(name));
     }
 }

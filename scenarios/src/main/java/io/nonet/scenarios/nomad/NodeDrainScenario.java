@@ -19,8 +19,11 @@ import io.nonet.scenarios.workload.LongRequests.Ended;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
@@ -28,8 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients are drained as for maintenance. Services move to other clients as their job file says, and no request fails. Batch work finishes
- * or is repeated. System jobs stay, or stop last, as requested.
+ * Clients are drained as for maintenance. Services move to other clients as their job file says, and no request fails. Batch work finishes,
+ * or is stopped and, on versions that do that, repeated. System jobs stay, or stop last, as requested.
  */
 @NonetTest
 @Scenario(
@@ -114,7 +117,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     }
 
     @Test
-    @DisplayName("batch work that exceeds the deadline is redone elsewhere")
+    @DisplayName("batch work that exceeds the deadline is stopped, and redone where Nomad does that")
     void workThatTakesLongerThanTheDeadlineIsDoneElsewhere() {
         RunningJob batch = runBatchAndAwaitUnits(LONG_UNITS);
         Drain drain = drain(0, DrainSpec.within(Duration.ofSeconds(2)));
@@ -127,10 +130,19 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         check("work on the drained client did not finish", () -> assertThat(marks().finishedAllocations())
                 .doesNotContainAnyElementsOf(begun));
         awaitEnded(batch.id(), LATE_DEADLINE);
-        check("each unit of work was still done once", () -> assertThat(
-                        marks().timesDone(UNITS).values())
-                .hasSameSizeAs(UNITS)
-                .containsOnly(1));
+        Map<String, Integer> done = marks().timesDone(UNITS);
+        if (VersionFacts.DROPS_DRAINED_BATCH_WORK.holdsIn(cluster.topology())) {
+            // Some of these versions redo it after all, if something else makes them evaluate the job.
+            Set<String> stopped = marks().interruptedUnits(begun);
+            check("all other units of work were done once, and none twice", () -> assertThat(done)
+                    .hasSameSizeAs(UNITS)
+                    .allSatisfy((unit, times) -> assertThat(times).isBetween(stopped.contains(unit) ? 0 : 1, 1)));
+            measure("units-never-done", Collections.frequency(done.values(), 0), "units");
+        } else {
+            check(
+                    "each unit of work was still done once",
+                    () -> assertThat(done.values()).hasSameSizeAs(UNITS).containsOnly(1));
+        }
         drain.end();
     }
 

@@ -11,7 +11,11 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.observe.Judged;
+import io.nonet.observe.Verdict;
 import io.nonet.scenarios.internal.Task;
+import io.nonet.scenarios.trial.Control;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -22,8 +26,10 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServicePage;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.scenarios.workload.WorkloadStory;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.Release;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -63,10 +70,32 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     void survivesOrCompletes() {
         JobFile file = JobSettings.read().orElseGet(() -> JobFile.shipped("web"));
         PlannedJob planned = step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, file));
-        if (planned.endsByItself()) {
-            runToEnd(planned, file.needs().dispatch());
-            return;
+        try {
+            if (planned.endsByItself()) {
+                runToEnd(planned, file.needs().dispatch());
+            } else {
+                survive(planned);
+            }
+        } catch (AssertionError | ConditionTimeoutException | TaskEndedException e) {
+            boolean blamesTheJob = !(e instanceof Judged judged) || judged.verdict() == Verdict.FAILED;
+            if (blamesTheJob && Release.untested(cluster.topology()).isPresent()) {
+                control(planned, Story.reason(e));
+            }
+            throw e;
         }
+    }
+
+    private void control(PlannedJob failed, String failure) {
+        clients()
+                .forEach(client ->
+                        cluster.nomad().nodes().stopDrain(registered(client).id(), true));
+        List<Disturbance> like = failed.endsByItself()
+                ? List.of(Disturbance.KILLED_TASK)
+                : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT);
+        Control.requireSoundJobsSurvive(new RunningJob(cluster, failed.spec()), like, failure);
+    }
+
+    private void survive(PlannedJob planned) {
         RunningJob job = step("run job " + planned.spec().id() + " and wait until it is healthy", () -> {
             RunningJob started = RunningJob.run(cluster, planned.spec());
             JobWaits.awaitStarted(started, planned.count(), watch(started)::look);

@@ -53,7 +53,8 @@ final class ClientFaults {
                     Waits.RECOVERY,
                     Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
                             .noneMatch(node -> node.name().equals(client.name()) && node.isReady())));
-            stage.awaitElsewhere(client);
+            stage.evaluateSkippedJobs();
+            stage.awaitElsewhere(client, Job::notReplaced);
             onceReplaced.accept(client);
         });
     }

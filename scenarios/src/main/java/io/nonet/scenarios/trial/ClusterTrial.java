@@ -12,6 +12,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.NomadConsulComparison;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Release;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -43,13 +45,23 @@ final class ClusterTrial {
     private final Story story;
     private final Waits waits;
     private final long began;
+    private final UnaryOperator<JobTried> recorder;
+    /** The versions on which a failure needs a {@link Control}; empty if it needs none. */
+    private final Optional<String> untested;
+
     private final List<JobTried> results = new ArrayList<>();
+    /** Failures that wait for their control. */
+    private final List<JobTried> suspected = new ArrayList<>();
+
     private List<String> missingServices = List.of();
 
     /** The verdict of a trial that could not go on, and why. */
     record Ending(Verdict verdict, String reason) {}
 
-    ClusterTrial(Trial trial, Cluster cluster) {
+    /** @param recorder records a result, and returns it without secrets */
+    ClusterTrial(Trial trial, Cluster cluster, UnaryOperator<JobTried> recorder) {
+        this.recorder = recorder;
+        this.untested = Release.untested(cluster.topology()).filter(any -> trial.hasControl);
         this.trial = trial;
         this.cluster = cluster;
         this.story = new Story(cluster.timeline());
@@ -84,14 +96,47 @@ final class ClusterTrial {
             }
             missingServices = jobs.missingServices(jobs.groups());
             missingServices.forEach(story::warn);
+            Optional<Ending> ending;
             // Records each change of an allocation. Mismatches are not checked here, but by the scenario own-job.
             NomadConsulComparison comparison = NomadConsulComparison.watch(cluster);
             try (comparison) {
-                return run(jobs, probes, queue);
+                ending = run(jobs, probes, queue);
+            } catch (RuntimeException | AssertionError e) {
+                ending = Optional.of(notTheJobsFault(e));
             }
+            return afterControl(jobs, ending);
         } catch (RuntimeException | AssertionError e) {
             return Optional.of(notTheJobsFault(e));
+        } finally {
+            untested.ifPresent(versions -> publishSuspected(Control.notRun(versions, "the trial ended before")));
         }
+    }
+
+    private void publishSuspected(Control control) {
+        suspected.stream().map(control::judge).forEach(this::publish);
+        suspected.clear();
+    }
+
+    /** Runs one control for all failures that need it, and records them as they stand then. */
+    private Optional<Ending> afterControl(Jobs jobs, Optional<Ending> ending) {
+        boolean didNotStart =
+                ending.filter(own -> own.verdict() == Verdict.FAILED).isPresent();
+        if (untested.isEmpty() || (suspected.isEmpty() && !didNotStart)) {
+            return ending;
+        }
+        List<Disturbance> failed = Stream.of(Disturbance.values())
+                .filter(one -> suspected.stream()
+                        .anyMatch(result -> result.disturbance().equals(one.label())))
+                .toList();
+        // A trial without a disturbance starts no job, so a control of the start gets the shortest.
+        Control control = Control.run(
+                jobs.all.stream().map(job -> job.running).toList(),
+                untested.get(),
+                didNotStart ? List.of(Disturbance.KILLED_TASK) : failed,
+                trial.seed,
+                trial.limits.hold());
+        publishSuspected(control);
+        return didNotStart ? ending.map(control::judge) : ending;
     }
 
     private Optional<Ending> run(Jobs jobs, List<Probe> probes, Queue<Disturbance> queue) {
@@ -168,7 +213,7 @@ final class ClusterTrial {
                 round.prepare();
             });
         } catch (InconclusiveException | JobFileException e) {
-            if (results.isEmpty()) {
+            if (results.isEmpty() && suspected.isEmpty()) {
                 throw e;
             }
             // The jobs had room before, so their files are not wrong.
@@ -221,7 +266,16 @@ final class ClusterTrial {
     }
 
     private void record(JobTried result) {
-        JobTried withoutSecrets = cluster.timeline().record(result).observation();
+        if (untested.isPresent() && result.verdict() == Verdict.FAILED) {
+            story.step(result.disturbance() + ", " + Words.verdict(result) + "; a control follows", () -> {});
+            suspected.add(result);
+        } else {
+            publish(result);
+        }
+    }
+
+    private void publish(JobTried result) {
+        JobTried withoutSecrets = recorder.apply(result);
         results.add(withoutSecrets);
         withoutSecrets.findings().stream()
                 .filter(finding -> finding.id().equals("duplicate-name"))

@@ -63,12 +63,15 @@ final class Diagnosis {
     }
 
     List<Advice> advice() {
-        return own.isEmpty() ? JobAdvice.forOutage(symptoms(), spec) : JobAdvice.of(symptoms(), spec);
+        return own.isEmpty()
+                ? JobAdvice.forOutage(symptoms(), spec, group.nomad)
+                : JobAdvice.of(symptoms(), spec, group.nomad);
     }
 
     List<Advice> adviceToASurvivor() {
         return own.stream()
-                .flatMap(some -> JobAdvice.forSurvivor(disturbance, setup.instances(some.probe()), spec).stream())
+                .flatMap(some ->
+                        JobAdvice.forSurvivor(disturbance, setup.instances(some.probe()), spec, group.nomad).stream())
                 .toList();
     }
 

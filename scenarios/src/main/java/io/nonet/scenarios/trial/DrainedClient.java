@@ -58,13 +58,14 @@ final class DrainedClient {
                     .isPresent()));
             stage.tookEffect(client.name() + " was drained while it ran " + Words.count(there.size(), "allocation"));
             if (awaitEnd()) {
-                stage.awaitElsewhere(client);
+                stage.awaitElsewhere(client, Job::unplaced);
             }
             stage.hold();
         } finally {
             stage.story.step("make " + client.name() + " eligible again", () -> nodes.stopDrain(id, true));
             record(State.UP);
         }
+        stage.evaluateSkippedJobs();
     }
 
     private void record(State state) {

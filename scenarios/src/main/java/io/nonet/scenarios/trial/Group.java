@@ -3,11 +3,13 @@ package io.nonet.scenarios.trial;
 import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,11 @@ final class Group {
 
     final Set<Lookup> lookups;
 
-    Group(JobSpec spec, JsonNode json, int count) {
+    /** The version of Nomad that schedules it. */
+    final String nomad;
+
+    Group(JobSpec spec, JsonNode json, int count, String nomad) {
+        this.nomad = nomad;
         this.job = spec.id();
         this.name = text(json, "Name");
         this.count = count;
@@ -95,7 +101,42 @@ final class Group {
 
     /** How long a client that has lost its servers lets the group run; zero for no limit. */
     Duration stopsAfterDisconnect() {
-        return Duration.ofNanos(json.path("StopAfterClientDisconnect").asLong());
+        return Duration.ofNanos(
+                disconnect("StopOnClientAfter", "StopAfterClientDisconnect").asLong());
+    }
+
+    /** Whether Nomad waits for a client that it cannot reach, instead of replacing the group's instances there. */
+    boolean waitsForItsClient() {
+        boolean replaces = json.path("Disconnect").path("Replace").asBoolean(true);
+        return (!replaces && VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad))
+                || old("PreventRescheduleOnLost").asBoolean();
+    }
+
+    /** What to do so that an instance that has lost its servers stops before its replacement starts. */
+    String howToStopAfterDisconnect() {
+        String setting =
+                VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad) ? "stop_on_client_after" : "stop_after_client_disconnect";
+        if (!stopsAfterDisconnect().isZero()) {
+            return "let each take a lock: " + setting + " did not stop the old one in time.";
+        }
+        // Nomad refuses both together.
+        if (disconnect("LostAfter", "MaxClientDisconnect").asLong() > 0) {
+            return "let each take a lock: the group asks Nomad to keep the old one.";
+        }
+        // With a shorter time a client stops its tasks between two ordinary heartbeats, up to 20 s apart (Nomad 1.6.3).
+        String line = setting + " = \"30s\"";
+        return "set " + (VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad) ? "disconnect { " + line + " }" : line)
+                + " in the group, or let each take a lock.";
+    }
+
+    /** A field of the block {@code disconnect}, or else the attribute that it replaces. */
+    private JsonNode disconnect(String field, String older) {
+        JsonNode value = json.path("Disconnect").path(field);
+        return value.asLong() > 0 && VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad) ? value : old(older);
+    }
+
+    private JsonNode old(String field) {
+        return VersionFacts.IGNORES_OLD_DISCONNECT.holdsFor(nomad) ? MissingNode.getInstance() : json.path(field);
     }
 
     @Override

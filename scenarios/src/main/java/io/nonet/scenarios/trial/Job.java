@@ -14,6 +14,7 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.Placement;
+import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,7 +36,11 @@ final class Job {
         this.file = file;
         this.running = new RunningJob(cluster, spec);
         this.groups = JobParts.groups(spec).stream()
-                .map(group -> new Group(spec, group, planned.counts().getOrDefault(text(group, "Name"), 0)))
+                .map(group -> new Group(
+                        spec,
+                        group,
+                        planned.counts().getOrDefault(text(group, "Name"), 0),
+                        JobParts.scheduler(cluster.topology())))
                 .filter(group -> group.count > 0)
                 .toList();
     }
@@ -54,6 +59,12 @@ final class Job {
 
     boolean isSystem() {
         return spec().type().equals("system");
+    }
+
+    boolean deploymentMayHang() {
+        return isSystem()
+                && VersionFacts.SYSTEM_DEPLOYMENTS_HANG.holdsIn(
+                        running.cluster().topology());
     }
 
     boolean looksUp(Job other) {
@@ -123,6 +134,15 @@ final class Job {
                 }
             }
         }
+        return reasons;
+    }
+
+    /** The groups that do without an instance while its client is out of reach: by their own wish, or for lack of room. */
+    Map<Group, String> notReplaced() {
+        Map<Group, String> reasons = unplaced();
+        groups.stream()
+                .filter(Group::waitsForItsClient)
+                .forEach(group -> reasons.put(group, "it waits for its client"));
         return reasons;
     }
 

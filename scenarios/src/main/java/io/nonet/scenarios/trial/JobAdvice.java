@@ -14,6 +14,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,21 @@ final class JobAdvice {
     /** Disturbances after which the instances on one client are gone, or cannot be found. */
     private static final Set<Disturbance> CLIENT_DISTURBANCES =
             Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, RESTARTED_DOCKER, LOST_CONSUL_AGENT);
+
+    private static final Rule ONE_AT_A_TIME = new Rule(
+            "update",
+            "Replace one instance at a time. Old instances stopped before new ones were healthy.",
+            (symptoms, group, job) -> symptoms.disturbance() == ROLLING_UPDATE
+                    && !isSystem(job)
+                    && symptoms.failedDuringStop()
+                    && !symptoms.mayHaveTwin()
+                    && symptoms.instances() > 1
+                    && stopsTooEarly(policy("Update", group, job)),
+            """
+                    update {
+                      max_parallel = 1
+                      health_check = "checks"
+                    }""");
 
     private static final List<Rule> RULES = List.of(
             new Rule(
@@ -91,20 +107,7 @@ final class JobAdvice {
                       canary       = 1
                       auto_promote = true
                     }"""),
-            new Rule(
-                    "update",
-                    "Replace one instance at a time. Old instances stopped before new ones were healthy.",
-                    (symptoms, group, job) -> symptoms.disturbance() == ROLLING_UPDATE
-                            && !isSystem(job)
-                            && symptoms.failedDuringStop()
-                            && !symptoms.mayHaveTwin()
-                            && symptoms.instances() > 1
-                            && stopsTooEarly(policy("Update", group, job)),
-                    """
-                    update {
-                      max_parallel = 1
-                      health_check = "checks"
-                    }"""),
+            ONE_AT_A_TIME,
             new Rule(
                     "reschedule",
                     "Let Nomad reschedule without a limit. It gave up on a failed allocation and did not replace it.",
@@ -181,22 +184,31 @@ final class JobAdvice {
         boolean holds(Symptoms symptoms, JsonNode group, JsonNode job);
     }
 
-    static List<Advice> of(Symptoms symptoms, JobSpec spec) {
+    /** @param nomad the version that schedules the job */
+    static List<Advice> of(Symptoms symptoms, JobSpec spec, String nomad) {
         JsonNode job = spec.json();
         Stream<Advice> forGroups = job.path("TaskGroups").valueStream().flatMap(group -> RULES.stream()
                 .filter(rule -> rule.condition().holds(symptoms, group, job))
                 .map(rule -> new Advice(rule.stanza(), rule.why(), lines(rule, group, symptoms))));
-        return Stream.concat(forGroups, forSystemJob(symptoms, spec).stream()).toList();
+        return Stream.concat(forGroups, forSystemJob(symptoms, spec, nomad).stream())
+                .toList();
     }
 
-    /** System jobs have no deployments and no canaries. Nomad reads only the job's own {@code update} block, not those of its groups. */
-    private static Optional<Advice> forSystemJob(Symptoms symptoms, JobSpec spec) {
+    /** Before it has deployments for system jobs, Nomad reads only the job's own {@code update} block, not those of its groups. */
+    private static Optional<Advice> forSystemJob(Symptoms symptoms, JobSpec spec, String nomad) {
+        if (!isSystem(spec.json()) || symptoms.disturbance() != ROLLING_UPDATE || !symptoms.failedDuringStop()) {
+            return Optional.empty();
+        }
+        if (VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(nomad)) {
+            // A canary of a system job replaces the old instance, so it does not help.
+            return JobParts.groups(spec).stream()
+                    .filter(group -> stopsTooEarly(policy("Update", group, spec.json())))
+                    .map(group -> new Advice(
+                            ONE_AT_A_TIME.stanza(), ONE_AT_A_TIME.why(), lines(ONE_AT_A_TIME, group, symptoms)))
+                    .findFirst();
+        }
         JsonNode update = spec.json().path("Update");
-        boolean oneByOne = update.isObject() && update.path("MaxParallel").asInt(1) == 1;
-        if (!isSystem(spec.json())
-                || symptoms.disturbance() != ROLLING_UPDATE
-                || !symptoms.failedDuringStop()
-                || oneByOne) {
+        if (update.isObject() && update.path("MaxParallel").asInt(1) == 1) {
             return Optional.empty();
         }
         return Optional.of(new Advice(
@@ -217,19 +229,19 @@ final class JobAdvice {
     }
 
     /** Advice for a service that got no requests, and had no healthy instance: nothing that only helps single requests. */
-    static List<Advice> forOutage(Symptoms symptoms, JobSpec spec) {
-        return of(symptoms, spec).stream()
+    static List<Advice> forOutage(Symptoms symptoms, JobSpec spec, String nomad) {
+        return of(symptoms, spec, nomad).stream()
                 .filter(advice ->
                         !Set.of("shutdown_delay", "kill_timeout", "check").contains(advice.stanza()))
                 .toList();
     }
 
     /** Advice for a job that survived: if no request failed while instances stopped, that may be luck. */
-    static List<Advice> forSurvivor(Disturbance disturbance, int instances, JobSpec spec) {
+    static List<Advice> forSurvivor(Disturbance disturbance, int instances, JobSpec spec, String nomad) {
         Symptoms oneFailure = new Symptoms(disturbance, 1, false, true, instances, false, Optional.empty(), false);
         return instances == 0
                 ? List.of()
-                : of(oneFailure, spec).stream()
+                : of(oneFailure, spec, nomad).stream()
                         .filter(advice -> advice.stanza().equals("shutdown_delay"))
                         .map(advice -> new Advice(
                                 advice.stanza(),
@@ -259,6 +271,9 @@ final class JobAdvice {
         return disk.path("Sticky").asBoolean()
                 || disk.path("Migrate").asBoolean()
                 || group.path("StopAfterClientDisconnect").asLong() > 0
+                || group.path("PreventRescheduleOnLost").asBoolean()
+                || group.path("Disconnect").path("StopOnClientAfter").asLong() > 0
+                || !group.path("Disconnect").path("Replace").asBoolean(true)
                 || group.path("Scaling").path("Max").asInt() == 1
                 || group.path("Volumes").valueStream().anyMatch(volume -> !volume.path("ReadOnly")
                         .asBoolean())

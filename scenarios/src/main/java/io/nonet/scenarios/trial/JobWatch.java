@@ -149,14 +149,10 @@ final class JobWatch implements AutoCloseable {
     /** A note if more copies of a group ran than its count, in at least two looks in a row. */
     Optional<Finding> twoAtOnce(Group group, boolean isUpdate) {
         List<String> clients = mostCopies.getOrDefault(group, List.of());
-        // A client stops its tasks between two ordinary heartbeats, up to 20 s apart, if that time is shorter (Nomad
-        // 1.6.3).
         String remedy = isUpdate
                 ? "An update with a canary does that. If they must not work at the same time, let each take a lock."
                 : "A client that has lost its servers keeps its tasks running. If they must not work at the same time, "
-                        + (group.stopsAfterDisconnect().isZero()
-                                ? "set stop_after_client_disconnect = \"30s\" in the group, or let each take a lock."
-                                : "let each take a lock: stop_after_client_disconnect did not stop the old one in time.");
+                        + group.howToStopAfterDisconnect();
         return tooMany.of(group)
                 .map(Span::longest)
                 .filter(time -> !time.isZero())

@@ -2,6 +2,7 @@ package io.nonet.scenarios.trial;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -163,7 +164,7 @@ final class Jobs {
         }
         Optional<String> problem = awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
         if (problem.isEmpty()) {
-            all.forEach(this::awaitDeploymentEnd);
+            all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
         }
         return problem.map(words -> "The job does not stay healthy: " + words);
     }
@@ -235,7 +236,11 @@ final class Jobs {
         all.forEach(job -> job.running.nomad().jobs().stop(job.id(), true));
         waits.forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
             cluster.nomad().collectGarbage();
-            return all.stream().allMatch(job -> job.running.allocations().isEmpty());
+            List<Allocation> left = all.stream()
+                    .flatMap(job -> job.running.allocations().stream())
+                    .toList();
+            new Workarounds(cluster.topology(), cluster.nomad()).stopSkippedGroups(left);
+            return left.isEmpty();
         }));
     }
 

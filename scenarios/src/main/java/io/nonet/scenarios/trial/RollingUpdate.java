@@ -82,7 +82,11 @@ final class RollingUpdate {
                 .filter(allocation -> Objects.equals(allocation.jobVersion(), version))
                 .count();
         boolean isDone = updated == job.count()
-                && deployment.map(Deployment::status).orElse("successful").equals("successful");
+                && (job.deploymentMayHang()
+                        || deployment
+                                .map(Deployment::status)
+                                .orElse("successful")
+                                .equals("successful"));
         return isDone
                 ? Optional.empty()
                 : Optional.of(updated + " of " + job.count() + " instances run it"

@@ -5,6 +5,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Polling;
@@ -200,6 +201,12 @@ final class Stage {
         }
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));
+        evaluateSkippedJobs();
+    }
+
+    /** Call it when a client has gone down, returned or become eligible. */
+    void evaluateSkippedJobs() {
+        new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
     }
 
     /** Keeps the cluster as it is for as long as the user wants, and until the user's check has run. */
@@ -208,12 +215,16 @@ final class Stage {
         check.awaitRun();
     }
 
-    /** Waits until the instances of a client are healthy on others, as far as Nomad finds room for them. */
-    void awaitElsewhere(NodeSpec away) {
+    /**
+     * Waits until the instances of a client are healthy on others, as far as Nomad finds room for them.
+     *
+     * @param excused the groups of a job that Nomad does not move
+     */
+    void awaitElsewhere(NodeSpec away, Function<Job, Map<Group, String>> excused) {
         // A system job runs once on each client.
         List<Job> moving = jobs.all.stream().filter(job -> !job.isSystem()).toList();
         Predicate<Allocation> elsewhere = allocation -> !allocation.nodeName().equals(away.name());
-        Function<Job, Optional<String>> missing = job -> job.shortcomings(elsewhere, job.unplaced());
+        Function<Job, Optional<String>> missing = job -> job.shortcomings(elsewhere, excused.apply(job));
         Duration limit = jobs.groups().stream()
                 .map(group -> group.stopsAfterDisconnect().plusSeconds(group.count))
                 .reduce(limits.extend(Waits.RECOVERY), Duration::plus);
@@ -221,10 +232,16 @@ final class Stage {
                         .flatMap(job -> missing.apply(job).stream())
                         .findFirst()
                         // Others may need that group, and so cannot get healthy before the client is back.
-                        .filter(any -> moving.stream().noneMatch(job -> hasGroupWithoutRoom(job, elsewhere))))
+                        .filter(any -> moving.stream().noneMatch(job -> isAnyDown(job, excused.apply(job), elsewhere))))
                 .isPresent();
         for (Job job : moving) {
-            job.unplaced().forEach((group, reason) -> found(job, noSpareClient(job, group, away, reason)));
+            Map<Group, String> unplaced = job.unplaced();
+            for (Group group : excused.apply(job).keySet()) {
+                long placed = placed(job, group, elsewhere);
+                if (placed < group.count) {
+                    found(job, notMoved(group, placed, away, Optional.ofNullable(unplaced.get(group))));
+                }
+            }
             missing.apply(job)
                     .filter(any -> late)
                     .ifPresent(words -> found(
@@ -241,7 +258,7 @@ final class Stage {
      */
     void awaitRequestsWithout(NodeSpec away) {
         Predicate<Allocation> elsewhere = allocation -> !allocation.nodeName().equals(away.name());
-        if (!hasFailure() && jobs.all.stream().noneMatch(job -> hasGroupWithoutRoom(job, elsewhere))) {
+        if (!hasFailure() && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
             awaitRequests("requests succeed without " + away.name(), true);
         }
     }
@@ -261,8 +278,8 @@ final class Stage {
         return Collections.unmodifiableMap(failing);
     }
 
-    private static boolean hasGroupWithoutRoom(Job job, Predicate<Allocation> elsewhere) {
-        return job.unplaced().keySet().stream().anyMatch(group -> placed(job, group, elsewhere) == 0);
+    private static boolean isAnyDown(Job job, Map<Group, String> groups, Predicate<Allocation> elsewhere) {
+        return groups.keySet().stream().anyMatch(group -> placed(job, group, elsewhere) == 0);
     }
 
     private static long placed(Job job, Group group, Predicate<Allocation> where) {
@@ -271,15 +288,17 @@ final class Stage {
                 .count();
     }
 
-    private static Finding noSpareClient(Job job, Group group, NodeSpec away, String reason) {
-        long placed = placed(job, group, one -> !one.nodeName().equals(away.name()));
-        return Findings.note(
-                "no-spare-client",
-                "There is no spare client for %s (%s). %s for as long as %s is away."
-                        .formatted(
-                                group,
-                                reason,
-                                placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count + " instances",
-                                away.name()));
+    /** @param noRoom why Nomad cannot place the group; empty if the group asks not to be replaced */
+    private static Finding notMoved(Group group, long placed, NodeSpec away, Optional<String> noRoom) {
+        String meanwhile = (placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count + " instances")
+                + " for as long as " + away.name() + " is away.";
+        return noRoom.map(reason -> Findings.note(
+                        "no-spare-client", "There is no spare client for " + group + " (" + reason + "). " + meanwhile))
+                .orElseGet(
+                        () -> Findings.note(
+                                "waits-for-client",
+                                "Nomad does not replace an unreachable instance of " + group + ", as its file asks. "
+                                        + meanwhile
+                                        + " If it may run elsewhere meanwhile, remove replace = false or prevent_reschedule_on_lost."));
     }
 }

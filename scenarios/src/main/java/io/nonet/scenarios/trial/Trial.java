@@ -50,6 +50,7 @@ public final class Trial {
     Optional<JobCheck> check = Optional.empty();
     Limits limits = Limits.DEFAULT;
     long seed;
+    boolean hasControl = true;
 
     private List<Disturbance> disturbances = Disturbance.chosen("");
 
@@ -145,6 +146,15 @@ public final class Trial {
         return this;
     }
 
+    /**
+     * Blames the jobs without a control. Else a failure on a version that Nonet was never tested with counts only if a sound job of
+     * Nonet's survives the same disturbance.
+     */
+    public Trial withoutControl() {
+        hasControl = false;
+        return this;
+    }
+
     private static void require(String option, Duration time, Duration least, Duration most) {
         if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
             throw new JobFileException("%s: expected a time from %d ms to %d min, found %s"
@@ -153,8 +163,8 @@ public final class Trial {
     }
 
     /**
-     * Runs the trial on a ready cluster, and records it on that cluster's timeline. Heals all its faults, and leaves the jobs running.
-     * What goes wrong in the cluster makes the result inconclusive.
+     * Runs the trial on a ready cluster, and records it on that cluster's timeline. Heals all its faults, and leaves the jobs running
+     * unless a {@linkplain #withoutControl control} has replaced them. What goes wrong in the cluster makes the result inconclusive.
      *
      * @throws JobFileException if a file is wrong, the cluster cannot run its job, or the jobs have no service of a given name
      */
@@ -169,7 +179,9 @@ public final class Trial {
     public TrialResult run(List<Cluster> clusters) {
         Queue<Disturbance> queue = new ConcurrentLinkedQueue<>(disturbances);
         List<ClusterTrial> parts = clusters.stream()
-                .map(cluster -> new ClusterTrial(this, cluster))
+                .map(cluster -> new ClusterTrial(this, cluster, result -> cluster.timeline()
+                        .record(result)
+                        .observation()))
                 .toList();
         List<Ending> endings =
                 parts.size() == 1 ? parts.get(0).run(queue).stream().toList() : runAll(parts, queue);

@@ -1,5 +1,6 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.observe.Observation.JobTried;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
@@ -28,5 +29,11 @@ final class Words {
 
     static String shortened(String text, int length) {
         return text.length() <= length ? text : text.substring(0, length) + "…";
+    }
+
+    /** Such as {@code job web: failed}. */
+    static String verdict(JobTried result) {
+        return "job " + result.details().orElseThrow().job() + ": "
+                + result.verdict().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -30,10 +30,13 @@ import org.junit.jupiter.api.Test;
         summary = "Both web UIs show the cluster, but only to browsers with a certificate.",
         typicalSeconds = 25)
 public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) implements ClusterStory {
-    /** Name and health of each node in Consul's list. */
+    /** Name and health of each node in Consul's list, or in the table that replaces it in newer versions. */
     private static final String CONSUL_NODES = """
-            return [...document.querySelectorAll('.consul-node-list li .header')]
+            const list = [...document.querySelectorAll('.consul-node-list li .header')]
                 .map(row => row.querySelector('a').innerText.trim() + ' ' + row.querySelector('dl').className);
+            const table = [...document.querySelectorAll('.consul-node-table tbody tr')]
+                .map(row => row.querySelector('a').innerText.trim() + ' ' + row.cells[1].innerText.trim().toLowerCase());
+            return list.concat(table);
             """;
     /**
      * The rows of Nomad's table, with the columns that have these headings. Of each cell it takes the first word in lower case, since older

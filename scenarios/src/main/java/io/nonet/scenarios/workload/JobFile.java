@@ -144,10 +144,19 @@ public record JobFile(
      * <p>The first Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files that it
      * reads are copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
      *
-     * @throws JobFileException if the file is wrong, with Nomad's message and the line; or if it reads more than 2000 files or 8 MB
+     * @throws JobFileException if the file is wrong, with Nomad's message, the line, and the version that it needs; or if it
+     *     reads more than 2000 files or 8 MB
      */
     public JobSpec parse(Cluster cluster) {
         cluster.timeline().keepSecret(secrets());
+        try {
+            return parseOn(cluster);
+        } catch (JobFileException e) {
+            throw new NeededVersion(name, cluster.topology()).explain(e, hcl);
+        }
+    }
+
+    private JobSpec parseOn(Cluster cluster) {
         if (path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty()) {
             return parse(cluster.nomad());
         }
@@ -233,7 +242,7 @@ public record JobFile(
     }
 
     /** Whether the file is a job in JSON. Nomad also takes HCL in JSON syntax, which has {@code job} in small letters. */
-    private boolean isJobInJson() {
+    boolean isJobInJson() {
         if (!hcl.stripLeading().startsWith("{")) {
             return false;
         }

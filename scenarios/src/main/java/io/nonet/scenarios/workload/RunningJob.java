@@ -12,11 +12,13 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -97,6 +99,17 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
 
     private RunningJob child(String id) {
         return new RunningJob(cluster, nomad().jobs().spec(id).orElseThrow());
+    }
+
+    /** Stops the job, and waits until Nomad has told all its allocations to stop. They may still run then. */
+    public void stop(Duration limit) {
+        nomad().jobs().stop(id(), false);
+        Polling.await("all allocations of job " + id() + " told to stop", limit).until(() -> {
+            List<Allocation> all = allocations();
+            new Workarounds(cluster.topology(), nomad()).stopSkippedGroups(all);
+            return all.stream()
+                    .allMatch(one -> one.isEnded() || !one.desiredStatus().equals("run"));
+        });
     }
 
     /** Whether Nomad reports the job as dead: a batch job has finished, or was given up. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JobAdviceTest {
+    private static final String NOMAD = "1.10.5";
     private static final String CHECKED = "'Services':[{'Name':'web','Checks':[{'Type':'http'}]}]";
     private static final Symptoms NO_FAILURES =
             new Symptoms(Disturbance.DRAINED_CLIENT, 0, false, true, 2, false, Optional.empty(), true);
@@ -52,7 +53,7 @@ class JobAdviceTest {
         Symptoms symptoms = new Symptoms(
                 disturbance, failed, silent, recovered, instances, onOneClient, Optional.ofNullable(killed), true);
         String json = group == null ? CHECKED : CHECKED + "," + group;
-        assertThat(JobAdvice.of(symptoms, job(json)).stream()
+        assertThat(JobAdvice.of(symptoms, job(json), NOMAD).stream()
                         .map(Advice::stanza)
                         .toList())
                 .isEqualTo(stanzas == null ? List.of() : List.of(stanzas));
@@ -60,14 +61,14 @@ class JobAdviceTest {
 
     @Test
     void advisesShutdownDelayToASurvivor() {
-        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 2, job(CHECKED)))
+        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 2, job(CHECKED), NOMAD))
                 .extracting(Advice::stanza)
                 .containsExactly("shutdown_delay");
-        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 2, job("'ShutdownDelay':1," + CHECKED)))
+        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 2, job("'ShutdownDelay':1," + CHECKED), NOMAD))
                 .isEmpty();
-        assertThat(JobAdvice.forSurvivor(Disturbance.LOST_CLIENT, 2, job(CHECKED)))
+        assertThat(JobAdvice.forSurvivor(Disturbance.LOST_CLIENT, 2, job(CHECKED), NOMAD))
                 .isEmpty();
-        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 0, job(CHECKED)))
+        assertThat(JobAdvice.forSurvivor(Disturbance.DRAINED_CLIENT, 0, job(CHECKED), NOMAD))
                 .isEmpty();
     }
 
@@ -75,7 +76,7 @@ class JobAdviceTest {
     void showsTheLinesInTheirBlocks() {
         Symptoms symptoms =
                 new Symptoms(Disturbance.DRAINED_CLIENT, 1, false, true, 2, false, Optional.of("web"), true);
-        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1," + CHECKED)))
+        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD))
                 .singleElement()
                 .extracting(Advice::lines)
                 .isEqualTo("""
@@ -89,10 +90,10 @@ class JobAdviceTest {
     @Test
     void namesTheServiceWithoutACheck() {
         Symptoms symptoms = new Symptoms(Disturbance.ROLLING_UPDATE, 1, false, true, 2, false, Optional.empty(), true);
-        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop'}]")))
+        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop'}]"), NOMAD))
                 .singleElement()
                 .satisfies(advice -> assertThat(advice.lines()).contains("name = \"shop\"", "check {"));
-        assertThat(JobAdvice.of(NO_FAILURES, job("'Services':[{'Name':'shop'}]")))
+        assertThat(JobAdvice.of(NO_FAILURES, job("'Services':[{'Name':'shop'}]"), NOMAD))
                 .isEmpty();
     }
 
@@ -100,10 +101,10 @@ class JobAdviceTest {
     void advisesASecondInstanceOnlyForAGroupOfOne() {
         Symptoms symptoms = new Symptoms(Disturbance.KILLED_TASK, 9, true, true, 1, false, Optional.empty(), true);
 
-        assertThat(JobAdvice.of(symptoms, job("'Count':1")))
+        assertThat(JobAdvice.of(symptoms, job("'Count':1"), NOMAD))
                 .extracting(Advice::stanza)
                 .containsExactly("count");
-        assertThat(JobAdvice.of(symptoms, job("'Count':3"))).isEmpty();
+        assertThat(JobAdvice.of(symptoms, job("'Count':3"), NOMAD)).isEmpty();
     }
 
     @ParameterizedTest
@@ -111,7 +112,8 @@ class JobAdviceTest {
     void advisesNoTwinWhereOneWouldDoHarm(Disturbance disturbance) {
         Symptoms symptoms = new Symptoms(disturbance, 9, true, true, 1, true, Optional.empty(), false);
 
-        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1," + CHECKED))).isEmpty();
+        assertThat(JobAdvice.of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -119,6 +121,9 @@ class JobAdviceTest {
             'EphemeralDisk':{'Migrate':true}                                | true
             'Volumes':{'a':{'Type':'host'}}                                 | true
             'StopAfterClientDisconnect':1                                   | true
+            'Disconnect':{'Replace':false}                                  | true
+            'Disconnect':{'StopOnClientAfter':1}                            | true
+            'Disconnect':{'LostAfter':1,'Replace':null}                     | false
             'Tasks':[{'Config':{'volumes':['/srv/db:/data']}}]              | true
             'Tasks':[{'Config':{'mount':[{'source':'db'}]}}]                | true
             'Volumes':{'a':{'ReadOnly':true}}                               | false
@@ -135,7 +140,9 @@ class JobAdviceTest {
         JobSpec limited =
                 job(CHECKED).with(json -> json.withObject("/Reschedule").put("Unlimited", false));
 
-        assertThat(JobAdvice.of(symptoms, limited)).extracting(Advice::stanza).containsExactly("reschedule");
+        assertThat(JobAdvice.of(symptoms, limited, NOMAD))
+                .extracting(Advice::stanza)
+                .containsExactly("reschedule");
     }
 
     @Test
@@ -144,11 +151,34 @@ class JobAdviceTest {
         JobSpec system =
                 job("'ShutdownDelay':1,'Update':{'MaxParallel':3}," + CHECKED).with(json -> json.put("Type", "system"));
 
-        assertThat(JobAdvice.of(symptoms, system)).singleElement().satisfies(advice -> assertThat(advice.lines())
+        assertThat(JobAdvice.of(symptoms, system, NOMAD)).singleElement().satisfies(advice -> assertThat(advice.lines())
                 .startsWith("job \"j\" {\n  update {")
                 .doesNotContain("canary"));
         assertThat(JobAdvice.of(
-                        symptoms, system.with(json -> json.withObject("/Update").put("MaxParallel", 1))))
+                        symptoms, system.with(json -> json.withObject("/Update").put("MaxParallel", 1)), NOMAD))
+                .isEmpty();
+    }
+
+    @Test
+    void advisesChecksAndNoStaggerOnceSystemJobsHaveDeployments() {
+        Symptoms symptoms = new Symptoms(Disturbance.ROLLING_UPDATE, 9, true, true, 3, false, Optional.empty(), true);
+        JobSpec oneByOne = job("'ShutdownDelay':1," + CHECKED).with(json -> json.put("Type", "system"));
+        JobSpec allAtOnce =
+                oneByOne.with(json -> json.withObject("/TaskGroups/0/Update").put("MaxParallel", 3));
+
+        assertThat(JobAdvice.of(symptoms, allAtOnce, "1.10.5"))
+                .singleElement()
+                .extracting(Advice::lines)
+                .asString()
+                .contains("stagger");
+        assertThat(JobAdvice.of(symptoms, allAtOnce, "1.11.0"))
+                .singleElement()
+                .extracting(Advice::lines)
+                .asString()
+                .contains("group \"g\"", "health_check")
+                .doesNotContain("stagger", "canary");
+        assertThat(JobAdvice.of(symptoms, oneByOne, "1.11.0"))
+                .as("the default block")
                 .isEmpty();
     }
 
@@ -156,7 +186,7 @@ class JobAdviceTest {
     void advisesNoDelayAndNoHttpCheckForAnOutageWithoutRequests() {
         Symptoms symptoms = new Symptoms(Disturbance.DRAINED_CLIENT, 1, false, true, 1, true, Optional.empty(), true);
 
-        assertThat(JobAdvice.forOutage(symptoms, job("'Services':[{'Name':'db'}]")))
+        assertThat(JobAdvice.forOutage(symptoms, job("'Services':[{'Name':'db'}]"), NOMAD))
                 .extracting(Advice::stanza)
                 .containsExactly("count");
     }

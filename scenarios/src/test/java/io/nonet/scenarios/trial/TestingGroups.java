@@ -11,8 +11,12 @@ final class TestingGroups {
 
     /** The group {@code g} with these further fields, and two instances. */
     static Group group(String fields) {
+        return group(fields, "1.6.3");
+    }
+
+    static Group group(String fields, String nomad) {
         JobSpec spec = TestingJob.job("{'Name':'g'," + fields + "}");
-        return new Group(spec, JobParts.groups(spec).get(0), 2);
+        return new Group(spec, JobParts.groups(spec).get(0), 2, nomad);
     }
 
     /** The probe of a service {@code web} at the port {@code http}, with these checks. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.nonet.scenarios.workload.PlannedJob.TaskImage;
+import io.nonet.scenarios.workload.JobImages.TaskImage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class TaskImageTest {
                 "dial tcp: lookup r on 10.0.0.2:53: no such host | docker build --tag r:5000/shop:1"
             })
     void advisesALoginOrABuildIfAPullFails(String error, String advice) {
-        assertThat(PlannedJob.advice("r:5000/shop:1", error)).contains(advice);
+        assertThat(JobImages.advice("r:5000/shop:1", error)).contains(advice);
     }
 
     @ParameterizedTest

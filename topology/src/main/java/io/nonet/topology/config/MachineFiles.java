@@ -17,6 +17,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.VersionFacts;
 import io.nonet.topology.Versions;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.Identity;
@@ -128,6 +129,9 @@ public final class MachineFiles {
             if (agent.runsOn(node.role())) {
                 lines.add(variable(agent) + "=" + topology.versions(node).of(agent));
             }
+        }
+        if (VersionFacts.NEEDS_HOME.holdsOn(topology, node)) {
+            lines.add("export HOME=/root");
         }
         if (node.role() == Role.NOMAD_CLIENT) {
             lines.add("DOCKERD=" + (topology.drivers().contains(Driver.DOCKER) ? "yes" : "no"));

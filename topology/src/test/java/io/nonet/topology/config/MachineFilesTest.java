@@ -29,6 +29,16 @@ class MachineFilesTest {
             ClusterSecrets.generate(NINE, ADDRESSES, ClusterSecrets.DEFAULT_LIFETIME, Clock.systemUTC());
 
     @Test
+    void givesAHomeToTheVersionsOfConsulThatNeedOne() {
+        assertThat(List.of("1.17.3", "1.18.0", "1.18.1", "1.18.2"))
+                .filteredOn(version -> byPath(Topology.nineNodes().withVersion(Agent.CONSUL, version), "consul-0")
+                        .get("/etc/nonet/machine.env")
+                        .content()
+                        .contains("export HOME="))
+                .containsExactly("1.18.0", "1.18.1");
+    }
+
+    @Test
     void consulServersGetNoNomadConfiguration() {
         assertThat(render("consul-0"))
                 .extracting(MachineFile::path)

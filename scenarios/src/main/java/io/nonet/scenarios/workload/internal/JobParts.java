@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,6 +24,11 @@ public final class JobParts {
     public static boolean delaysShutdown(JsonNode group) {
         return Stream.concat(Stream.of(group), group.path("Tasks").valueStream())
                 .anyMatch(part -> part.path("ShutdownDelay").asLong() > 0);
+    }
+
+    /** The version of Nomad that reads and schedules jobs: that of the first server. */
+    public static String scheduler(Topology topology) {
+        return topology.versions(topology.nomadServers().get(0)).nomad();
     }
 
     /** A field's text; empty if the field is null or missing. */

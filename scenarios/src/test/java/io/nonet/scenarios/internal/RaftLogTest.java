@@ -1,10 +1,10 @@
-package io.nonet.scenarios;
+package io.nonet.scenarios.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class RaftStoryTest {
+class RaftLogTest {
     private static final String LOST_LEADER = """
             2026-03-01T12:00:00.530Z [INFO]  agent.server.raft: entering leader state: leader="Node at 10.0.0.4:8300 [Leader]"
             2026-03-01T12:00:05.100Z [INFO]  agent.server.raft: entering candidate state: node="Node at 10.0.0.4:8300 [Candidate]" term=3
@@ -15,17 +15,27 @@ class RaftStoryTest {
 
     @Test
     void findsTheLastState() {
-        assertThat(RaftStory.lastState(LOST_LEADER)).contains("follower");
+        assertThat(new RaftLog(LOST_LEADER).lastState()).contains("follower");
     }
 
     @Test
-    void findsTheLatestCandidateTerm() {
-        assertThat(RaftStory.lastCandidateTerm(LOST_LEADER)).isEqualTo(12);
+    void risingTermsMeanNoPreVote() {
+        assertThat(new RaftLog(LOST_LEADER).holdsPreVotes(2)).contains(false);
+        assertThat(new RaftLog(LOST_LEADER).holdsPreVotes(3))
+                .as("after one election")
+                .isEmpty();
+    }
+
+    @Test
+    void theSameTermAgainMeansPreVote() {
+        RaftLog log = new RaftLog(LOST_LEADER + LOST_LEADER);
+
+        assertThat(log.holdsPreVotes(11)).contains(true);
     }
 
     @Test
     void findsNothingInAnEmptyLog() {
-        assertThat(RaftStory.lastState("")).isEmpty();
-        assertThat(RaftStory.lastCandidateTerm("")).isZero();
+        assertThat(new RaftLog("").lastState()).isEmpty();
+        assertThat(new RaftLog("").holdsPreVotes(0)).isEmpty();
     }
 }

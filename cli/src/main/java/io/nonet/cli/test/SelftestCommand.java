@@ -1,0 +1,99 @@
+package io.nonet.cli.test;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HumanText;
+import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cli.selftest.Selftest;
+import io.nonet.cli.selftest.SelftestReport;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.junit.ClusterRun;
+import io.nonet.observe.FileErrors;
+import io.nonet.observe.Verdict;
+import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "selftest",
+        header = "Try what Nonet relies on, with your versions and on this computer.",
+        description = {
+            "Launches nine nodes, and tries in a few minutes each driver, a bridge, the reset, drains, elections, each"
+                    + " kind of fault and the fields of the agents' answers. Compares what it sees with what Nonet knows of"
+                    + " these versions. Removes the cluster, and writes a file without secrets and names that you can send"
+                    + " to Nonet's developers.",
+            "Exit codes: 0 all that was tried works, 1 something fails or differs, 3 unsupported environment."
+        },
+        footer = {
+            "  ./nonet selftest",
+            "  ./nonet selftest --consul 1.22.7 --nomad 2.0.5",
+            "  ./nonet selftest --binaries ~/go/bin --output mine.json"
+        })
+public final class SelftestCommand extends CliCommand {
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            description = "The file for the results. Default: nonet-selftest.json.")
+    private Path output = Path.of("nonet-selftest.json");
+
+    @Option(names = "--json", description = "Print that file's JSON instead of a table.")
+    private boolean json;
+
+    @Mixin
+    private final TopologyOptions options = new TopologyOptions();
+
+    @Override
+    public Integer call() {
+        Path file = context.workingDirectory().resolve(output);
+        Path folder = requireNonNullElse(file.getParent(), file);
+        if (Files.isDirectory(file) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            throw wrong("--output: expected a file in a folder that you may write to, found " + output);
+        }
+        Topology topology = options.applyTo(Topology.nineNodes(), context);
+        context.buildNonDefaultImages(topology);
+        warn(Release.of(topology).stream()
+                .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
+                .flatMap(release -> release.warning().stream())
+                .toList());
+        ScenarioSettings.logNoFailures();
+        RunProgress progress = new RunProgress(terminal);
+        return TestInterrupt.guard(context, Optional.empty(), progress, () -> run(topology, file, progress));
+    }
+
+    private int run(Topology topology, Path file, RunProgress progress) {
+        String command = ("./nonet selftest " + HumanText.commandLine(options.words(topology))).strip();
+        try (ClusterRun run = ClusterRun.begin(
+                context.workingDirectory(), topology, Optional.empty(), "selftest", "selftest", 0, command)) {
+            SelftestReport report = Selftest.run(context, topology, run, progress::say);
+            String text = report.json().toPrettyString();
+            (json ? List.of(text) : report.lines()).forEach(terminal::print);
+            write(file, text + "\n");
+            progress.say("Results without secrets and names: " + output);
+            if (report.verdict() != Verdict.PASSED) {
+                progress.say("The run and the nodes' logs: " + run.folder().path());
+            }
+            progress.say("removing the cluster ...");
+            return ExitCode.of(report.verdict());
+        }
+    }
+
+    private static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot write the results: " + FileErrors.fileAndReason(e),
+                    "Choose another file with --output.",
+                    e);
+        }
+    }
+}

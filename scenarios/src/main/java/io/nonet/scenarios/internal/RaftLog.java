@@ -1,0 +1,48 @@
+package io.nonet.scenarios.internal;
+
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.topology.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What the log of a server says about its Raft.
+ *
+ * <p>The state of an isolated server is read from here, not from its API: Consul's agent does not answer while it registers something
+ * ({@code local.State.SyncChanges} holds its lock while it calls the leader), and where packets are dropped that takes up to a minute.
+ */
+public record RaftLog(String text) {
+    /** The log message of HashiCorp's Raft when a server becomes a follower, candidate or leader. */
+    private static final Pattern NEW_STATE =
+            Pattern.compile("entering (\\w+) state: .*?(?:term=(\\d+))?$", Pattern.MULTILINE);
+    /** A server that is cut off writes this much in some minutes. */
+    private static final int LINES = 2000;
+
+    public static RaftLog of(Cluster cluster, AgentSystem system, NodeSpec server) {
+        return new RaftLog(cluster.machine(server).log(system.service(), LINES));
+    }
+
+    /** The state that the server entered last, such as {@code candidate}; empty if it logged none. */
+    public Optional<String> lastState() {
+        return NEW_STATE.matcher(text).results().map(state -> state.group(1)).reduce((earlier, later) -> later);
+    }
+
+    /**
+     * Whether a server that was cut off in this term holds pre-votes; empty until it has stood for election twice. With pre-vote it
+     * proposes the next term again and again, and without it enters a later one each time ({@code runCandidate} of HashiCorp's Raft).
+     */
+    public Optional<Boolean> holdsPreVotes(long term) {
+        List<Long> proposed = NEW_STATE
+                .matcher(text)
+                .results()
+                .filter(state -> state.group(2) != null)
+                .map(state -> Long.parseLong(state.group(2)))
+                .filter(later -> later > term)
+                .toList();
+        return proposed.size() < 2
+                ? Optional.empty()
+                : Optional.of(proposed.stream().distinct().count() == 1);
+    }
+}

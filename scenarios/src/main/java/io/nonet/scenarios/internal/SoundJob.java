@@ -1,0 +1,100 @@
+package io.nonet.scenarios.internal;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Cluster;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.topology.Driver;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
+ *
+ * @param isSystem whether it runs on each client, or else on two
+ * @param inBridge whether its group has a network of its own
+ * @param inNomad whether its service has the provider {@code nomad}, or else {@code consul}
+ */
+public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolean inNomad) {
+    private static final String IMAGE = "nonet/sound:1";
+
+    /** A service in Consul, on the client's own network. */
+    public static SoundJob of(Driver driver) {
+        return new SoundJob(driver, false, false, false);
+    }
+
+    /** One for each type, driver, kind of network and provider of services that these jobs use together. */
+    public static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
+        Set<SoundJob> found = new LinkedHashSet<>();
+        for (JobSpec job : jobs) {
+            for (JsonNode group : JobParts.groups(job)) {
+                List<String> used = group.path("Tasks").findValuesAsText("Driver");
+                List<Driver> drivers = topology.drivers().stream()
+                        .filter(driver -> used.contains(driver.label()))
+                        .sorted()
+                        .toList();
+                boolean inBridge =
+                        group.path("Networks").findValuesAsText("Mode").contains("bridge");
+                boolean inNomad = JobService.inNomad(job).stream()
+                        .anyMatch(service -> service.group().equals(text(group, "Name")));
+                // The group may use only drivers that the user's configuration has added.
+                for (Driver driver : drivers.isEmpty() ? List.of(Collections.max(topology.drivers())) : drivers) {
+                    found.add(new SoundJob(driver, job.type().equals("system"), inBridge, inNomad));
+                }
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** The id of the job, and the name of its service. */
+    public String name() {
+        return "nonet-sound-" + driver.label().replace('_', '-') + (isSystem ? "-system" : "")
+                + (inBridge ? "-bridge" : "") + (inNomad ? "-nomad" : "");
+    }
+
+    /** The job's file, once the clients have its image. */
+    public JobFile prepare(Cluster cluster) {
+        if (driver == Driver.DOCKER) {
+            ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");
+        }
+        return file(cluster.topology());
+    }
+
+    JobFile file(Topology topology) {
+        String ofService = """
+                    count = %d
+                    migrate {
+                      min_healthy_time = "1s"
+                    }
+                    constraint {
+                      distinct_hosts = true
+                    }
+                """.formatted(Math.min(2, topology.nomadClients().size()));
+        // Without a deployment only the stagger keeps the instances of a system job from stopping together.
+        String update = isSystem && !VersionFacts.SYSTEM_DEPLOYMENTS.holdsIn(topology)
+                ? "stagger = \"%s\"".formatted(driver == Driver.EXEC ? "40s" : "10s")
+                : "min_healthy_time = \"1s\"";
+        String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
+        return new JobFile(
+                name() + ".nomad",
+                JobFile.shipped("sound")
+                        .hcl()
+                        .replace("@name", name())
+                        .replace("@datacenter", topology.datacenter())
+                        .replace("@type", isSystem ? "system" : "service")
+                        .replace("@update", update)
+                        .replace("@placement", isSystem ? "" : ofService)
+                        .replace("@mode", inBridge ? "bridge" : "host")
+                        .replace("@provider", inNomad ? "nomad" : "consul")
+                        .replace("@driver", driver.label())
+                        .replace("@image", driver == Driver.DOCKER ? ofDocker : ""));
+    }
+}

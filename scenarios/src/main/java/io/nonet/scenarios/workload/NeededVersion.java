@@ -1,0 +1,145 @@
+package io.nonet.scenarios.workload;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.Agent;
+import io.nonet.topology.JobSetting;
+import io.nonet.topology.JobSetting.Kind;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.VersionRange;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells which version of Nomad a job file needs, by {@link JobSetting}. */
+final class NeededVersion {
+    private final String file;
+    /** Those of the cluster's Nomad agents. */
+    private final List<String> versions;
+
+    /**
+     * A setting of the job that not all versions accept.
+     *
+     * @param where such as {@code line 3: ui in job}
+     */
+    private record Use(VersionRange accepted, String where) {}
+
+    NeededVersion(String file, Topology topology) {
+        this.file = file;
+        this.versions = topology.nodes(Agent.NOMAD).stream()
+                .map(node -> topology.versions(node).nomad())
+                .distinct()
+                .toList();
+    }
+
+    /** Nomad's refusal of a file, with the version that it needs if that is another. */
+    JobFileException explain(JobFileException refusal, String hcl) {
+        String message = Story.reason(refusal);
+        List<Use> uses = new ArrayList<>();
+        for (HclOutline.Entry entry : HclOutline.of(hcl)) {
+            settings(Kind.BLOCK, Kind.ATTRIBUTE)
+                    .filter(setting -> setting.name().equals(entry.name()))
+                    .forEach(setting ->
+                            uses.add(new Use(setting.versions(), "line " + entry.line() + ": " + words(setting))));
+        }
+        settings(Kind.VALUE)
+                .filter(setting -> message.contains(setting.sign()))
+                .forEach(setting -> uses.add(new Use(setting.versions(), setting.name())));
+        return needs(uses)
+                .map(needs -> new JobFileException(message + "\n" + needs, refusal))
+                .orElse(refusal);
+    }
+
+    /** @throws JobFileException if Nomad would take the job, and never start it */
+    void requireFor(JobSpec spec) {
+        List<Use> uses = new ArrayList<>();
+        for (JsonNode task : JobParts.tasks(spec)) {
+            task.path("Config").fieldNames().forEachRemaining(option -> settings(Kind.OPTION)
+                    .filter(setting -> setting.name().equals(text(task, "Driver") + "." + option))
+                    .forEach(setting -> uses.add(
+                            new Use(setting.versions(), "task " + text(task, "Name") + ": " + words(setting)))));
+        }
+        JsonNode datacenters = spec.json().path("Datacenters");
+        if (!datacenters.isEmpty()
+                && datacenters.valueStream().allMatch(name -> name.asText().contains("*"))) {
+            uses.add(new Use(new VersionRange(VersionFacts.DATACENTER_WILDCARDS.versions()), "* in datacenters"));
+        }
+        needs(uses).ifPresent(needs -> {
+            throw new JobFileException(needs);
+        });
+    }
+
+    /** A warning if a job in JSON has fields that the cluster does not know: Nomad drops them without a word. */
+    Optional<String> dropped(JobSpec spec) {
+        Set<String> fields = new HashSet<>();
+        addFields("Job", spec.json(), fields);
+        List<Use> uses = settings(Kind.BLOCK, Kind.ATTRIBUTE)
+                .filter(setting -> fields.contains(setting.sign()))
+                .map(setting -> new Use(setting.versions(), setting.sign()))
+                .distinct()
+                .toList();
+        return needs(uses).map(needs -> "The job runs without some of its fields. " + needs);
+    }
+
+    /** Adds the fields that say something, each after the field that contains it. Nomad prints the others, too. */
+    private static boolean addFields(String name, JsonNode json, Set<String> fields) {
+        if (json.isValueNode()) {
+            return !Set.of("null", "", "false", "0", "default").contains(json.asText());
+        }
+        boolean saysSomething = false;
+        for (JsonNode element : json.isArray() ? json : List.<JsonNode>of()) {
+            saysSomething |= addFields(name, element, fields);
+        }
+        for (Map.Entry<String, JsonNode> field : json.properties()) {
+            // Volumes are listed by their names.
+            boolean isVolume = name.equals("Volumes") && field.getValue().isObject();
+            if (addFields(isVolume ? name : field.getKey(), field.getValue(), fields)) {
+                fields.add(name + "." + field.getKey());
+                saysSomething = true;
+            }
+        }
+        return saysSomething;
+    }
+
+    private static Stream<JobSetting> settings(Kind... kinds) {
+        return JobSetting.ALL.stream().filter(setting -> List.of(kinds).contains(setting.kind()));
+    }
+
+    /** Which of these the cluster does not accept, and a version that accepts all; empty if the cluster does. */
+    private Optional<String> needs(List<Use> uses) {
+        String refused = uses.stream()
+                .filter(use -> !versions.stream().allMatch(use.accepted()::contains))
+                .map(use -> "\n  - " + use.where() + " needs Nomad " + inWords(use.accepted()))
+                .collect(Collectors.joining());
+        String remedy = VersionFacts.suggestedNomad().stream()
+                .filter(version -> uses.stream().allMatch(use -> use.accepted().contains(version)))
+                .findFirst()
+                .map(version -> "launch the cluster with --nomad " + version
+                        + ", or with the version that you run. To choose it once," + " write versions: {nomad: "
+                        + version + "} into nonet.yaml.")
+                .orElse("remove these, or the older settings that newer versions refuse.");
+        return refused.isEmpty()
+                ? Optional.empty()
+                : Optional.of(file + " needs another version of Nomad than " + String.join(" and ", versions) + ":"
+                        + refused + "\n  What to do: " + remedy);
+    }
+
+    private static String inWords(VersionRange range) {
+        return range.text().replaceFirst(">= (.*)", "$1 or newer").replace("< ", "older than ");
+    }
+
+    private static String words(JobSetting setting) {
+        String[] parts = setting.name().split("\\.", -1);
+        return parts[1] + (setting.kind() == Kind.OPTION ? " of the driver " : " in ") + parts[0];
+    }
+}

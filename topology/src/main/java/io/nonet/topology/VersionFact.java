@@ -1,0 +1,51 @@
+package io.nonet.topology;
+
+import io.nonet.topology.Release.Standing;
+import java.util.List;
+
+/**
+ * How some versions of Consul or Nomad behave, and the others do not. {@link VersionFacts} is their table.
+ *
+ * @param versions single versions and {@linkplain VersionRange ranges}, separated by {@code or}
+ * @param behaviour the end of a sentence that begins with the name of a release
+ * @param source the vendor's file that shows it, as {@code TAG:PATH}
+ * @param standing of these versions; {@link Standing#UNTESTED} if the fact does not speak against them
+ * @param response what Nonet does about it, besides what follows from the standing; may be empty
+ */
+public record VersionFact(
+        Agent agent, String versions, String behaviour, String source, Standing standing, String response) {
+    /** Whether a version behaves so. A pre-release or a build of one's own counts as the release with its numbers. */
+    public boolean holdsFor(String version) {
+        return alternatives().stream()
+                .anyMatch(one -> isSingle(one)
+                        ? VersionNumber.of(one).equals(VersionNumber.of(version))
+                        : new VersionRange(one).contains(version));
+    }
+
+    public boolean holdsOn(Topology topology, NodeSpec node) {
+        return holdsFor(topology.versions(node).of(agent));
+    }
+
+    /** Whether the agent behaves so on any node of a cluster. */
+    public boolean holdsIn(Topology topology) {
+        return topology.nodes(agent).stream().anyMatch(node -> holdsOn(topology, node));
+    }
+
+    /** The fact as a sentence about a version. */
+    public String about(String version) {
+        return agent.title() + " " + version + " " + behaviour + ".";
+    }
+
+    /** The versions that are named one by one. */
+    List<String> singleVersions() {
+        return alternatives().stream().filter(VersionFact::isSingle).toList();
+    }
+
+    private List<String> alternatives() {
+        return List.of(versions.split(" or ", -1));
+    }
+
+    private static boolean isSingle(String alternative) {
+        return Character.isDigit(alternative.charAt(0));
+    }
+}
