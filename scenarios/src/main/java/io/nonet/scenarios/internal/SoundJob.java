@@ -18,6 +18,7 @@ import java.util.Set;
 
 /**
  * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
+ * The exception is a container in a bridge, which may stay unreachable after a restart of its Docker engine.
  *
  * @param isSystem whether it runs on each client, or else on two
  * @param inBridge whether its group has a network of its own
