@@ -12,10 +12,10 @@ job "@name" {
     @placement
     shutdown_delay = "4s"
 
-    # Enough attempts to outlast a restart of the Docker engine: nothing reschedules a system job.
     restart {
-      attempts = 60
+      attempts = @attempts
       delay    = "1s"
+      mode     = "fail"
     }
 
     network {

@@ -18,7 +18,6 @@ import java.util.Set;
 
 /**
  * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
- * The exception is a container in a bridge, which may stay unreachable after a restart of its Docker engine.
  *
  * @param isSystem whether it runs on each client, or else on two
  * @param inBridge whether its group has a network of its own
@@ -75,7 +74,12 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                     migrate {
                       min_healthy_time = "1s"
                     }
-                    constraint {
+                    reschedule {
+                  delay          = "5s"
+                  delay_function = "constant"
+                  unlimited      = true
+                }
+                constraint {
                       distinct_hosts = true
                     }
                 """.formatted(Math.min(2, topology.nomadClients().size()));
@@ -83,6 +87,9 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
         String update = isSystem && !VersionFacts.SYSTEM_DEPLOYMENTS.holdsIn(topology)
                 ? "stagger = \"%s\"".formatted(driver == Driver.EXEC ? "40s" : "10s")
                 : "min_healthy_time = \"1s\"";
+        // A container's bridge ends with the Docker engine, and only a new allocation gets another.
+        // Other tasks get enough attempts to outlast a restart of the engine.
+        String attempts = driver == Driver.DOCKER && inBridge ? "0" : "60";
         String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
         return new JobFile(
                 name() + ".nomad",
@@ -93,6 +100,7 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                         .replace("@type", isSystem ? "system" : "service")
                         .replace("@update", update)
                         .replace("@placement", isSystem ? "" : ofService)
+                        .replace("@attempts", attempts)
                         .replace("@mode", inBridge ? "bridge" : "host")
                         .replace("@provider", inNomad ? "nomad" : "consul")
                         .replace("@driver", driver.label())
