@@ -191,17 +191,20 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         long term = recordLeader(leader);
         writeDuring(majority, description, NetworkFault.drop(partition), (cut, traffic) -> {
             premise("the fault took effect", cut::awaitEffect);
+            // Not each of them: a server that keeps voting for another one never stands itself.
             premise(
                     "the minority stood for election",
                     await("two elections of " + listed(minority), SOON),
                     () -> assertThat(minority)
-                            .allMatch(server -> log(server).holdsPreVotes(term).isPresent(), "twice a candidate"));
+                            .anyMatch(server -> log(server).holdsPreVotes(term).isPresent(), "twice a candidate"));
             checkNothingAcknowledged(minority);
             awaitWrites("by the majority", traffic, now());
             checkSameLeader(leader, term, majority);
             checkNoLeader(minority);
             checkNoWriteFailed(traffic, cut);
-            boolean keptTheirTerm = minority.stream().allMatch(server -> holdsPreVotes(server, term));
+            boolean keptTheirTerm = minority.stream()
+                    .filter(server -> log(server).holdsPreVotes(term).isPresent())
+                    .allMatch(server -> holdsPreVotes(server, term));
             NodeSpec afterwards = healNetwork(cut);
             if (keptTheirTerm) {
                 check("with pre-vote the return of the minority caused no election", () -> {
