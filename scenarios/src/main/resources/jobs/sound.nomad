@@ -2,6 +2,7 @@
 job "@name" {
   datacenters = ["@datacenter"]
   type        = "@type"
+  @pool
 
   update {
     max_parallel = 1

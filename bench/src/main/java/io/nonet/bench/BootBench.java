@@ -19,10 +19,11 @@ import java.util.concurrent.TimeUnit;
  * containers ({@link BareBoot}). Prints JSON on stdout and progress on stderr.
  *
  * <p>Arguments: the {@code nonet} script, the folder with the programs {@code consul} and {@code nomad}, the number of runs, {@code yes}
- * or {@code no} for the processes without containers, then more arguments for {@code nonet up}.
+ * or {@code no} for the processes without containers, then more arguments for {@code nonet up}. Each {@code vs} among these begins the arguments of another cluster to compare.
  */
 record BootBench(Path nonet, Path programs, Path folder, List<String> upArguments, Figures figures) {
     private static final String NAME = "nonet-bench";
+    private static final String TYPED = "up: typed to ready, ms";
     private static final String UP = "up: first container started to ready, ms";
     private static final String BARE = "bare: first process started to ready, ms";
 
@@ -30,24 +31,45 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
         int runs = Integer.parseInt(arguments[2]);
         boolean bare = arguments[3].equals("yes");
         Path folder = Files.createTempDirectory("nonet-bench");
-        List<String> upArguments = List.of(arguments).subList(4, arguments.length);
-        BootBench bench =
-                new BootBench(Path.of(arguments[0]), Path.of(arguments[1]), folder, upArguments, new Figures());
+        List<List<String>> clusters = new ArrayList<>(List.of(new ArrayList<>()));
+        for (String word : List.of(arguments).subList(4, arguments.length)) {
+            if (word.equals("vs")) {
+                clusters.add(new ArrayList<>());
+            } else {
+                clusters.get(clusters.size() - 1).add(word);
+            }
+        }
+        List<BootBench> benches = clusters.stream()
+                .map(words -> new BootBench(Path.of(arguments[0]), Path.of(arguments[1]), folder, words, new Figures()))
+                .toList();
+        BootBench bench = benches.get(0);
         for (int run = 1; run <= runs; run++) {
-            bench.up();
+            for (BootBench each : benches) {
+                each.up();
+            }
             if (bare) {
                 bench.bare();
             }
             System.err.println("run " + run + " of " + runs + ": " + bench.figures.last());
         }
-        System.out.println(bench.json().toPrettyString());
+        ObjectNode json = bench.json();
+        for (BootBench other : benches.subList(1, benches.size())) {
+            ObjectNode own = other.json();
+            own.put("ratio of medians to the first cluster, typed to ready", median(own, TYPED) / median(json, TYPED));
+            json.set("vs " + String.join(" ", other.upArguments), own);
+        }
+        System.out.println(json.toPrettyString());
+    }
+
+    private static double median(ObjectNode figures, String name) {
+        return figures.get(name).get("median").asDouble();
     }
 
     private void up() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(nonet.toString(), "up", "--name", NAME));
         command.addAll(upArguments);
         long up = time(command);
-        figures.add("up: typed to ready, ms", up);
+        figures.add(TYPED, up);
         Observations seen = RunFileReader.read(
                         RunFolder.latest(folder.resolve("runs")).orElseThrow().resolve("run.json"))
                 .observations();

@@ -42,9 +42,7 @@ interface AgentFault extends NodeFault {
     /** Draws a node and one of its agents, and creates a fault for them. */
     static Fault draw(SeededRandom random, Topology topology, BiFunction<String, Agent, Fault> constructor) {
         NodeSpec node = random.oneOf(topology.nodes());
-        List<Agent> agents = Stream.of(Agent.values())
-                .filter(agent -> agent.runsOn(node.role()))
-                .toList();
+        List<Agent> agents = Stream.of(Agent.values()).filter(node::runs).toList();
         return constructor.apply(node.name(), random.oneOf(agents));
     }
 

@@ -12,7 +12,6 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Disk writes of one server's database fail or hang.
@@ -66,10 +65,10 @@ public record DiskFault(String node, Service service, Failure failure) implement
 
         /** Draws a server, because only servers write to their databases all the time. */
         Fault draw(SeededRandom random, Topology topology) {
-            NodeSpec node =
-                    random.oneOf(Stream.concat(topology.consulServers().stream(), topology.nomadServers().stream())
-                            .toList());
-            return new DiskFault(node.name(), node.role().runsNomad() ? Service.NOMAD : Service.CONSUL, this);
+            return random.oneOf(topology.agents().stream()
+                    .flatMap(agent -> topology.nodes(agent.servers()).stream()
+                            .map(node -> new DiskFault(node.name(), Service.of(agent), this)))
+                    .toList());
         }
     }
 

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * A machine is powered off, as by a power cut: all its processes end at once. Healing starts it again with the same address, name and
@@ -101,7 +103,7 @@ public record MachineFault(String node) implements NodeFault {
         }
 
         private boolean allAnswer() {
-            return answers(Service.CONSUL) && (!machine.node().role().runsNomad() || answers(Service.NOMAD));
+            return Stream.of(Agent.values()).filter(machine.node()::runs).allMatch(agent -> answers(Service.of(agent)));
         }
     }
 }

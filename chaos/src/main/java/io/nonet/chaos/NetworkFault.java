@@ -13,6 +13,7 @@ import io.nonet.chaos.link.Way;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A fault of the network between nodes, such as a partition or latency.
@@ -61,7 +63,7 @@ public record NetworkFault(LinkFault links) implements Fault {
         // A bridge needs three nodes.
         Partition partition =
                 switch (random.between(1, nodes.size() < 3 ? 4 : 5)) {
-                    case 1 -> Partition.isolate(topology, first);
+                    case 1 -> isolate(topology, first);
                     case 2 -> Partition.halves(nodes);
                     case 3 -> Partition.oneWay(List.of(first), others);
                     case 4 -> Partition.oneWay(others, List.of(first));
@@ -95,11 +97,20 @@ public record NetworkFault(LinkFault links) implements Fault {
         List<String> nodes = shuffledNodes(random, topology);
         return random.oneOf(List.of(true, false))
                 ? Partition.halves(nodes.subList(0, 2))
-                : Partition.isolate(topology, nodes.get(0));
+                : isolate(topology, nodes.get(0));
     }
 
+    private static Partition isolate(Topology topology, String node) {
+        return topology.nodes().size() == 1
+                ? Partition.halves(List.of(Link.HOST, topology.nodes().get(0).name()))
+                : Partition.isolate(topology, node);
+    }
+
+    /** A single node has links only to the host. */
     private static List<String> shuffledNodes(SeededRandom random, Topology topology) {
-        return random.shuffled(topology.nodes().stream().map(NodeSpec::name).toList());
+        Stream<String> host = topology.nodes().size() == 1 ? Stream.of(Link.HOST) : Stream.empty();
+        return random.shuffled(Stream.concat(topology.nodes().stream().map(NodeSpec::name), host)
+                .toList());
     }
 
     @Override

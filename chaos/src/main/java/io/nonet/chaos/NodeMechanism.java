@@ -58,9 +58,8 @@ abstract class NodeMechanism extends Mechanism {
         NodeSpec node = machine.node();
         if (fault instanceof AgentFault agent
                 && !Service.of(cluster.topology(), node).contains(agent.service())) {
-            throw new UnsupportedFaultException(
-                    node.name() + " is a " + node.role().label() + " and does not run "
-                            + agent.service().label() + ".");
+            throw new UnsupportedFaultException(node.name() + " is a " + node.rolesLabel() + " and does not run "
+                    + agent.service().label() + ".");
         }
     }
 

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A fault of one service on a node, such as a killed Consul agent. The machine and its other services keep running.
@@ -35,8 +37,12 @@ public record ProcessFault(String node, Service service, Action action) implemen
 
         Fault draw(SeededRandom random, Topology topology) {
             NodeSpec node = random.oneOf(topology.nodes());
-            Service service =
-                    node.role().runsNomad() ? random.oneOf(List.of(Service.CONSUL, Service.NOMAD)) : Service.CONSUL;
+            List<Service> agents = Stream.of(Agent.values())
+                    .filter(node::runs)
+                    .map(Service::of)
+                    .toList();
+            // A draw among one would change the schedule of each seed.
+            Service service = agents.size() == 1 ? agents.get(0) : random.oneOf(agents);
             return new ProcessFault(node.name(), service, this);
         }
     }

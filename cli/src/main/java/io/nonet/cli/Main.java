@@ -33,6 +33,7 @@ import io.nonet.cli.use.StatusCommand;
 import io.nonet.cli.use.UiCommand;
 import io.nonet.cluster.Keep;
 import io.nonet.reports.ReportFormat;
+import io.nonet.topology.Layout;
 import io.nonet.topology.Versions;
 import java.time.Duration;
 import java.util.Arrays;
@@ -186,6 +187,7 @@ public final class Main implements Callable<Integer> {
         boolean runsCommand = line.getCommand() instanceof NodeCommands.Exec;
         return line.setExpandAtFiles(!runsCommand)
                 .registerConverter(Duration.class, HumanText::parseDuration)
+                .registerConverter(Layout.class, HumanText.enumConverter(Layout.class))
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
                 .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))
                 .setOut(context.terminal().outputWriter())

@@ -26,7 +26,7 @@ class DropletJobsIT {
 
             life.launches("--region sgp1 --binaries upload --operator " + hardware.operatorAddress());
             life.isBrokenAndMended();
-            life.passesScenarios("node-drain: 6 passed");
+            life.passesScenarios("node-drain: 7 passed");
             life.triesAJob();
         }
     }

@@ -36,7 +36,7 @@ class LiveDropletsIT {
             life.launches("--ttl 2h " + environment.getOrDefault("NONET_UP_OPTIONS", "--region sgp1"));
             life.isSeen();
             life.isBrokenAndMended();
-            life.passesScenarios("leader-election: 4 passed", "node-drain: 6 passed", "partition: 6 passed");
+            life.passesScenarios("leader-election: 4 passed", "node-drain: 7 passed", "partition: 6 passed");
             life.refusesScenarioWithContainers();
             life.isRemoved();
         } finally {

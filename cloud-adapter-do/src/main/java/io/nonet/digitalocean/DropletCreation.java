@@ -53,10 +53,13 @@ record DropletCreation(
         return droplets;
     }
 
+    /** A node with several roles has the size and the tag of its {@linkplain NodeSpec#role last} one. */
     private void createDroplets(Role role, SshKey key, Vpc vpc) {
         LaunchPlan plan = quote.plan();
-        List<String> names =
-                plan.topology().nodes(role).stream().map(NodeSpec::name).toList();
+        List<String> names = plan.topology().nodes().stream()
+                .filter(node -> node.role() == role)
+                .map(NodeSpec::name)
+                .toList();
         List<String> tags = plan.run().tags(role, plan.expires());
         for (int from = 0; from < names.size(); from += DropletOrder.MAX_NAMES) {
             once.createAll(

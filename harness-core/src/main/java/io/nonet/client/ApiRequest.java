@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import okhttp3.Call;
+import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -30,6 +31,7 @@ public final class ApiRequest {
     private final String method;
     private final HttpUrl.Builder url;
     private final Respondent respondent;
+    private final Headers headers;
     private RequiredFields requiredFields = RequiredFields.OF_RECORDS;
     private List<String> requiredHeaders = List.of();
     private Duration limit;
@@ -37,7 +39,15 @@ public final class ApiRequest {
     private int acceptedJsonStatus;
     private @Nullable RequestBody body;
 
-    ApiRequest(OkHttpClient http, URI base, Duration limit, String method, HttpUrl.Builder url, Respondent respondent) {
+    ApiRequest(
+            OkHttpClient http,
+            URI base,
+            Duration limit,
+            String method,
+            HttpUrl.Builder url,
+            Respondent respondent,
+            Headers headers) {
+        this.headers = headers;
         this.http = http;
         this.base = base;
         this.limit = limit;
@@ -193,6 +203,7 @@ public final class ApiRequest {
     private Request request() {
         return new Request.Builder()
                 .url(url.build())
+                .headers(headers)
                 // No compression: the bytes cross a loopback or a private network, and a stream must not be buffered.
                 .header("Accept-Encoding", "identity")
                 .header("User-Agent", "nonet")

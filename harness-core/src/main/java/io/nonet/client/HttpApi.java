@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class HttpApi {
     private final @Nullable String readFlag;
     private final Map<String, String> query;
     private final Respondent respondent;
+    private final Headers headers;
 
     private HttpApi(
             Supplier<URI> base,
@@ -35,13 +37,15 @@ public final class HttpApi {
             Duration callTimeout,
             @Nullable String readFlag,
             Map<String, String> query,
-            Respondent respondent) {
+            Respondent respondent,
+            Headers headers) {
         this.base = base;
         this.http = http;
         this.callTimeout = callTimeout;
         this.readFlag = readFlag;
         this.query = Map.copyOf(query);
         this.respondent = respondent;
+        this.headers = headers;
     }
 
     /**
@@ -60,7 +64,8 @@ public final class HttpApi {
      * @param base returns the current address; called before each call
      */
     public static HttpApi at(Supplier<URI> base, MutualTls tls) {
-        return new HttpApi(base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN);
+        return new HttpApi(
+                base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.EMPTY);
     }
 
     private static HttpUrl root(URI base) {
@@ -81,19 +86,40 @@ public final class HttpApi {
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("Expected a call timeout of at least 1 ms, found " + timeout);
         }
-        return new HttpApi(base, http, timeout, readFlag, query, respondent);
+        return new HttpApi(base, http, timeout, readFlag, query, respondent, headers);
     }
 
     /** The same API with a query flag on all GET calls, such as {@code stale}; null for none. */
     public HttpApi withReadFlag(@Nullable String flag) {
-        return new HttpApi(base, http, callTimeout, flag, query, respondent);
+        return new HttpApi(base, http, callTimeout, flag, query, respondent, headers);
     }
 
     /** The same API with a query parameter on all calls; replaces an earlier one of the same name. */
     public HttpApi withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
-        return new HttpApi(base, http, callTimeout, readFlag, more, respondent);
+        return new HttpApi(base, http, callTimeout, readFlag, more, respondent, headers);
+    }
+
+    /**
+     * The same API with a header on all calls; replaces an earlier one of the same name. No message contains its value.
+     *
+     * @param value empty to send no such header
+     * @throws IllegalArgumentException if the value is not one line of ASCII
+     */
+    public HttpApi withHeader(String name, String value) {
+        if (!value.matches("[ -~]*")) {
+            throw new IllegalArgumentException("Expected one line of ASCII as the value of " + name);
+        }
+        Headers.Builder more = headers.newBuilder().removeAll(name);
+        return new HttpApi(
+                base,
+                http,
+                callTimeout,
+                readFlag,
+                query,
+                respondent,
+                (value.isEmpty() ? more : more.add(name, value)).build());
     }
 
     /**
@@ -103,7 +129,7 @@ public final class HttpApi {
      * @param listener gets each such exception before it is thrown
      */
     public HttpApi reportingMissingFields(Supplier<String> agent, Consumer<UnexpectedAnswerException> listener) {
-        return new HttpApi(base, http, callTimeout, readFlag, query, new Respondent(agent, listener));
+        return new HttpApi(base, http, callTimeout, readFlag, query, new Respondent(agent, listener), headers);
     }
 
     /** Scheme, host and port of the agent. */
@@ -134,7 +160,7 @@ public final class HttpApi {
         URI now = base();
         HttpUrl.Builder url = root(now).newBuilder();
         append(url, path, arguments);
-        ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent);
+        ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent, headers);
         query.forEach(request::query);
         return request;
     }

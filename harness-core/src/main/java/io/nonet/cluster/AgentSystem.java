@@ -7,7 +7,6 @@ import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
-import io.nonet.client.consul.Consistency;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * All Consul agents of a cluster, or all its Nomad agents. Both find each other by gossip, and their servers elect a leader by Raft.
@@ -38,10 +36,16 @@ public class AgentSystem {
 
     private final Cluster cluster;
     private final Agent agent;
+    private final AgentControl control;
 
     AgentSystem(Cluster cluster, Agent agent) {
         this.cluster = cluster;
         this.agent = agent;
+        this.control = AgentControl.of(cluster, agent);
+    }
+
+    AgentControl control() {
+        return control;
     }
 
     public Agent agent() {
@@ -68,13 +72,12 @@ public class AgentSystem {
 
     /** The nodes whose agents gossip: all in Consul, the servers in Nomad. */
     public List<NodeSpec> gossiping() {
-        return isConsul() ? agents() : servers();
+        return control.gossiping();
     }
 
     /** Where the host reaches the agent on a node, whose machine exists. */
     public URI url(NodeSpec node) {
-        Machine machine = cluster.machine(node);
-        return isConsul() ? machine.consul() : machine.nomad().orElseThrow();
+        return control.url(cluster.machine(node));
     }
 
     /** Whether the agent on a node answers; within 2 s, or longer on a slow host. */
@@ -93,7 +96,7 @@ public class AgentSystem {
             ping(node, shortLimit(node));
             return true;
         } catch (ClientException | MachineException e) {
-            // With an ApiException the agent runs, but refuses the call for now, because there is no leader yet.
+            // With an ApiException the agent runs, but refuses the call: it has no leader yet, or wants a token.
             return e instanceof ApiException || (e instanceof ClientException call && call.isIncompleteAnswer());
         }
     }
@@ -184,12 +187,7 @@ public class AgentSystem {
      * @throws MachineException likewise
      */
     public void join(NodeSpec node, NodeSpec other) {
-        String address = cluster.machine(other).address();
-        if (isConsul()) {
-            cluster.consul(node).agent().join(address);
-        } else if (!cluster.nomad(node).agent().join(address)) {
-            throw new MachineException(node.name(), "its Nomad agent could not join the one on " + other.name());
-        }
+        control.join(node, other);
     }
 
     /** The Raft state of a server, as the server reports it. */
@@ -199,16 +197,28 @@ public class AgentSystem {
 
     /** The Raft configuration according to a server. Also works without a leader. */
     public RaftConfiguration configuration(NodeSpec server) {
-        return isConsul()
-                ? cluster.consul(server).with(Consistency.STALE).operator().raftConfiguration()
-                : cluster.nomad(server).stale().operator().raftConfiguration();
+        return control.configuration(server);
     }
 
     /** The health of all servers when the leader last checked it, up to 2 s ago. */
     public AutopilotHealth autopilot() {
-        return isConsul()
-                ? cluster.consul().operator().autopilotHealth()
-                : cluster.nomad().operator().autopilotHealth();
+        return control.autopilot();
+    }
+
+    /**
+     * Begins to remove what tests have left behind, such as jobs and keys, and creates again those of Nonet's tokens that were deleted.
+     *
+     * @return what there was; call it again until that is nothing
+     */
+    public List<String> removeLeftovers() {
+        return control.removeLeftovers();
+    }
+
+    /** With ACLs, creates again those of Nonet's tokens that were deleted, with the same secrets. Needs a leader, and all agents. */
+    public void restoreTokens() {
+        if (cluster.topology().acl()) {
+            control.createTokens();
+        }
     }
 
     /**
@@ -243,46 +253,18 @@ public class AgentSystem {
     record Self(String version, Optional<RaftStatistics> raft) {}
 
     Self self(NodeSpec node) {
-        if (isConsul()) {
-            var self = cluster.consul(node).agent().self();
-            return new Self(self.config().version(), self.raft());
-        }
-        var self = cluster.nomad(node).agent().self();
-        return new Self(self.config().version().number(), self.raft());
+        return control.self(node);
     }
 
-    /** Makes a call that an agent answers without asking a server. */
     void ping(NodeSpec node, Duration limit) {
-        if (isConsul()) {
-            // Not /v1/agent/self: it waits for a lock that anti-entropy holds while it calls a leader that it cannot
-            // reach (agent/local/state.go of Consul 1.14).
-            members(node, limit);
-        } else {
-            cluster.nomad(node).withCallTimeout(limit).agent().self();
-        }
+        control.ping(node, limit);
     }
 
-    /** The leader's address, as an agent knows it. */
     Optional<String> leader(NodeSpec asked, Duration limit) {
-        return isConsul()
-                ? cluster.consul(asked).withCallTimeout(limit).status().leader()
-                // Without stale, the server would pass the call on to the leader, and wait while there is none.
-                : cluster.nomad(asked).withCallTimeout(limit).stale().status().leader();
+        return control.leader(asked, limit);
     }
 
     List<Member> members(NodeSpec node, Duration limit) {
-        if (isConsul()) {
-            return cluster.consul(node).withCallTimeout(limit).agent().members();
-        }
-        // Nomad adds the region to its members' names.
-        String region = Pattern.quote("." + cluster.topology().region()) + "$";
-        return cluster.nomad(node).withCallTimeout(limit).agent().members().stream()
-                .map(one -> new Member(
-                        one.name().replaceFirst(region, ""), one.address(), one.port(), one.tags(), one.status()))
-                .toList();
-    }
-
-    private boolean isConsul() {
-        return agent == Agent.CONSUL;
+        return control.members(node, limit);
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.client.ClientException;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -40,11 +41,19 @@ final class Boot {
     /** The process of each agent at the last check for crashes. */
     private final Map<String, String> processes = new HashMap<>();
 
+    /** Why the tokens of Consul or Nomad do not exist yet. */
+    private final Map<Agent, String> tokenProblems = new ConcurrentHashMap<>();
+
     private long lastCrashCheck;
 
     Boot(Cluster cluster) {
         this.cluster = cluster;
         this.lastCrashCheck = cluster.timeline().nanos();
+        if (cluster.topology().acl()) {
+            cluster.topology()
+                    .agents()
+                    .forEach(agent -> tokenProblems.put(agent, agent.title() + " has no ACL tokens yet"));
+        }
     }
 
     /**
@@ -102,10 +111,12 @@ final class Boot {
         try {
             Awaitility.await("all agents answer")
                     .pollDelay(Duration.ZERO)
-                    .pollInterval((count, last) -> PAUSE_PER_AGENT.multipliedBy(silentAgents()))
+                    .pollInterval(
+                            (count, last) -> PAUSE_PER_AGENT.multipliedBy(silentAgents() + 3L * tokenProblems.size()))
                     .atMost(within)
                     .until(() -> {
-                        if (Parallel.map(nodes, this::answers).contains(false)) {
+                        boolean allAnswer = !Parallel.map(nodes, this::answers).contains(false);
+                        if (!createTokens() || !allAnswer) {
                             requireNoCrashLoop();
                             return false;
                         }
@@ -123,19 +134,44 @@ final class Boot {
                     .findFirst()
                     .ifPresent(node -> silent.add(node.name() + ": it has " + userFiles(node, firstSilent(node)) + ". "
                             + endOfLog(cluster.machine(node), Service.of(firstSilent(node)))));
+            silent.addAll(tokenProblems.values());
             if (answering.isEmpty()) {
                 silent.add(
                         "no agent was ever reached, for example "
-                                + cluster.machine(nodes.get(0)).consul()
+                                + cluster.systems().get(0).url(nodes.get(0))
                                 + "; if the container engine runs on another host, run Nonet on that host: the ports are published there");
             }
             throw new NotReadyException(cluster.name(), within, silent);
         }
     }
 
+    /**
+     * Creates the ACL tokens of each system as soon as it can, and returns whether all exist. Nomad's clients start only once their Consul
+     * tokens exist.
+     */
+    private boolean createTokens() {
+        for (AgentSystem system : cluster.systems()) {
+            Agent agent = system.agent();
+            if (tokenProblems.containsKey(agent)
+                    && system.gossiping().stream().allMatch(node -> answering.contains(name(node, agent)))) {
+                try {
+                    // Asking for it is quick; a write without a leader would wait, and be repeated only every second or
+                    // so.
+                    system.leader();
+                    system.restoreTokens();
+                    tokenProblems.remove(agent);
+                } catch (NoAgreedLeaderException | ClientException e) {
+                    tokenProblems.put(
+                            agent, "cannot create the ACL tokens of " + agent.title() + ": " + e.getMessage());
+                }
+            }
+        }
+        return tokenProblems.isEmpty();
+    }
+
     /** On a node with a silent agent. Consul comes first, since a Nomad client waits for it. */
     private Agent firstSilent(NodeSpec node) {
-        return answering.contains(name(node, Agent.CONSUL)) ? Agent.NOMAD : Agent.CONSUL;
+        return !node.runs(Agent.CONSUL) || answering.contains(name(node, Agent.CONSUL)) ? Agent.NOMAD : Agent.CONSUL;
     }
 
     private long silentAgents() {
@@ -153,7 +189,7 @@ final class Boot {
         boolean all = true;
         for (AgentSystem system : cluster.systems()) {
             // Asks every agent, even after one that does not answer, so that the start of each is recorded at once.
-            all &= !system.agent().runsOn(node.role()) || answers(node, system);
+            all &= !node.runs(system.agent()) || answers(node, system);
         }
         return all;
     }
@@ -224,7 +260,7 @@ final class Boot {
 
     /** The names of the user's configuration files for an agent; empty if there are none. */
     private String userFiles(NodeSpec node, Agent agent) {
-        return cluster.topology().configuration(agent, node.role()).stream()
+        return cluster.topology().configurationOf(agent, node).stream()
                 .map(ConfigurationFile::name)
                 .collect(Collectors.joining(", "));
     }

@@ -1,5 +1,7 @@
 package io.nonet.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.client.MutualTls;
 import io.nonet.client.UnexpectedAnswerException;
 import io.nonet.client.consul.ConsulClient;
@@ -9,6 +11,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.TokenNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Example: {@code cluster.nomad().jobs().list()}.
  */
 public final class Cluster implements AutoCloseable {
+    /** In place of a node's name, for the clients that follow {@link #askServersOtherThan}. */
+    private static final String ANY_SERVER = "";
+
     private volatile Topology topology;
     private final Place place;
     private final Map<String, Machine> machines = new LinkedHashMap<>();
@@ -36,6 +42,9 @@ public final class Cluster implements AutoCloseable {
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
+    private @Nullable Map<String, String> tokens;
+
+    private volatile Optional<NodeSpec> avoided = Optional.empty();
 
     private record IncompleteAnswer(long nanos, UnexpectedAnswerException failure) {}
 
@@ -103,7 +112,13 @@ public final class Cluster implements AutoCloseable {
         return Optional.ofNullable(machines.get(node.name()));
     }
 
+    /**
+     * Consul as a whole.
+     *
+     * @throws EnvironmentUnusableException if the cluster has none
+     */
     public AgentSystem consulSystem() {
+        requireConsul();
         return new AgentSystem(this, Agent.CONSUL);
     }
 
@@ -111,42 +126,104 @@ public final class Cluster implements AutoCloseable {
         return new AgentSystem(this, Agent.NOMAD);
     }
 
+    /** Consul, if the cluster has that, and Nomad. */
     public List<AgentSystem> systems() {
-        return List.of(consulSystem(), nomadSystem());
+        return topology.agents().stream()
+                .map(agent -> new AgentSystem(this, agent))
+                .toList();
     }
 
-    public ConsulClient consul(NodeSpec node) {
-        String name = topology.node(node.name()).name();
-        return consul.computeIfAbsent(
-                name, key -> ConsulClient.at(() -> machine(key).consul(), tls())
-                        .reportingMissingFields(() -> version(key, Agent.CONSUL), this::recordIncomplete));
-    }
-
-    /** A client for the Consul agent on the first Consul server. If a test takes that one down, ask another: {@link #consul(NodeSpec)}. */
-    public ConsulClient consul() {
-        return consul(topology.consulServers().get(0));
+    private void requireConsul() {
+        if (!topology.hasConsul()) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + name() + " has no Consul.",
+                    "Launch one without --no-consul, and without consul: false in its topology file.");
+        }
     }
 
     /**
-     * A client for the Nomad agent on a node.
+     * A client for the Consul agent on a node. With ACLs it has the operator's token.
+     *
+     * @throws EnvironmentUnusableException if the cluster has no Consul
+     */
+    public ConsulClient consul(NodeSpec node) {
+        return consul(topology.node(node.name()).name());
+    }
+
+    /** The same for the first Consul server. If a test takes that one down, see {@link #askServersOtherThan}. */
+    public ConsulClient consul() {
+        return consul(ANY_SERVER);
+    }
+
+    private ConsulClient consul(String node) {
+        requireConsul();
+        return consul.computeIfAbsent(node, key -> ConsulClient.at(
+                        () -> machine(asked(key, Agent.CONSUL)).consul(), tls())
+                .withToken(operatorToken(Agent.CONSUL).orElse(""))
+                .reportingMissingFields(() -> version(asked(key, Agent.CONSUL), Agent.CONSUL), this::recordIncomplete));
+    }
+
+    /**
+     * A client for the Nomad agent on a node. With ACLs it has the operator's token.
      *
      * @throws IllegalArgumentException if the node runs no Nomad agent
      */
     public NomadClient nomad(NodeSpec node) {
         NodeSpec known = topology.node(node.name());
-        if (!known.role().runsNomad()) {
+        if (!known.runs(Agent.NOMAD)) {
             String others = topology.nomadNodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
             throw new IllegalArgumentException(
                     known.name() + " is a " + known.role().label() + "; these nodes run Nomad: " + others);
         }
-        return nomad.computeIfAbsent(
-                known.name(), key -> NomadClient.at(() -> machine(key).nomad().orElseThrow(), tls())
-                        .reportingMissingFields(() -> version(key, Agent.NOMAD), this::recordIncomplete));
+        return nomad(known.name());
     }
 
-    /** A client for the Nomad agent on the first Nomad server. If a test takes that one down, ask another: {@link #nomad(NodeSpec)}. */
+    /** The same for the first Nomad server. If a test takes that one down, see {@link #askServersOtherThan}. */
     public NomadClient nomad() {
-        return nomad(topology.nomadServers().get(0));
+        return nomad(ANY_SERVER);
+    }
+
+    private NomadClient nomad(String node) {
+        return nomad.computeIfAbsent(node, key -> NomadClient.at(
+                        () -> machine(asked(key, Agent.NOMAD)).nomad().orElseThrow(), tls())
+                .withToken(operatorToken(Agent.NOMAD).orElse(""))
+                .reportingMissingFields(() -> version(asked(key, Agent.NOMAD), Agent.NOMAD), this::recordIncomplete));
+    }
+
+    /**
+     * From now on the clients of {@link #consul()} and {@link #nomad()}, also earlier ones, ask the first server that is not on this node,
+     * if there is one. Call it before you take down a node that may be a server. It replaces an earlier call.
+     */
+    public void askServersOtherThan(NodeSpec node) {
+        avoided = Optional.of(node);
+    }
+
+    private String asked(String node, Agent agent) {
+        if (!node.equals(ANY_SERVER)) {
+            return node;
+        }
+        List<NodeSpec> servers = topology.nodes(agent.servers());
+        return servers.stream()
+                .filter(server -> !avoided.equals(Optional.of(server)))
+                .findFirst()
+                .orElse(servers.get(0))
+                .name();
+    }
+
+    /** The secret of the operator's token for Consul or Nomad, which may do everything; empty without ACLs, or without that agent. */
+    public Optional<String> operatorToken(Agent agent) {
+        return topology.acl() && topology.agents().contains(agent)
+                ? Optional.of(token(TokenNames.operator(agent)))
+                : Optional.empty();
+    }
+
+    /** The secret of one of Nonet's tokens. From the first call on, the timeline records none of them. */
+    synchronized String token(String name) {
+        if (tokens == null) {
+            tokens = directory.readTokens(TokenNames.all(topology));
+            timeline.keepSecret(tokens.values());
+        }
+        return requireNonNull(tokens.get(name), name);
     }
 
     private String version(String node, Agent agent) {

@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +11,7 @@ import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.pki.Identity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,13 +23,14 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The local folder of a cluster, {@code .nonet/<cluster>/}, with its certificates and state.
+ * The local folder of a cluster, {@code .nonet/<cluster>/}, with its certificates, tokens and state.
  *
  * <p>Only its owner can read the folder (mode 0700) and its files (0600). It does not contain the CA's key. Methods that read, write or
  * delete throw {@link EnvironmentUnusableException} if that fails.
@@ -63,6 +66,53 @@ public record ClusterDirectory(Path path) {
 
     public Path key() {
         return path.resolve("operator-key.pem");
+    }
+
+    /** The file with the secret of the operator's token for Consul or Nomad; exists only with ACLs. */
+    public Path token(Agent agent) {
+        return token(TokenNames.operator(agent));
+    }
+
+    private Path token(String name) {
+        return tokens().resolve(name);
+    }
+
+    private Path tokens() {
+        return path.resolve("tokens");
+    }
+
+    /** Writes the secrets of a new cluster's tokens, by name. */
+    void writeTokens(Map<String, String> secrets) {
+        secrets.forEach((name, secret) -> {
+            try {
+                OwnerOnly.createFolders(tokens());
+                OwnerOnly.write(token(name), secret.getBytes(UTF_8));
+            } catch (IOException e) {
+                throw EnvironmentUnusableException.unwritable("write " + token(name), e);
+            }
+        });
+    }
+
+    Map<String, String> readTokens(List<String> names) {
+        Map<String, String> secrets = new HashMap<>();
+        for (String name : names) {
+            try {
+                secrets.put(name, Files.readString(token(name)).strip());
+            } catch (IOException e) {
+                throw new EnvironmentUnusableException(
+                        "Cannot read the token " + token(name) + " of this cluster: " + FileErrors.reason(e),
+                        "Check who owns it. If it is lost, launch the cluster again.",
+                        e);
+            }
+        }
+        return secrets;
+    }
+
+    private void deleteTokens() throws IOException {
+        for (String name : requireNonNullElse(tokens().toFile().list(), new String[0])) {
+            Files.deleteIfExists(token(name));
+        }
+        Files.deleteIfExists(tokens());
     }
 
     /** The file with the active faults. */
@@ -159,6 +209,7 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(faults());
             Files.deleteIfExists(lastFault());
             Files.deleteIfExists(versions());
+            deleteTokens();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
                     "Cannot remove the files of an earlier cluster in " + path + ": " + FileErrors.reason(e),
@@ -224,6 +275,7 @@ public record ClusterDirectory(Path path) {
                 Files.deleteIfExists(file);
                 Files.deleteIfExists(Path.of(file + NEXT));
             }
+            deleteTokens();
         } catch (IOException e) {
             throw EnvironmentUnusableException.unremovable(path, e);
         }

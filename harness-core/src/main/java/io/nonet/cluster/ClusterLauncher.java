@@ -79,6 +79,7 @@ public record ClusterLauncher(
             timeline.record(new Observation.Phase("machines", timeline.since(reserved)));
             directory.write(
                     new Access(secrets.join().caCertificatePem(), secrets.join().operator()));
+            directory.writeTokens(secrets.join().tokens());
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
             Cluster cluster = new Cluster(topology, recordPlace(timeline), machines, directory, timeline, onClose);
             try {

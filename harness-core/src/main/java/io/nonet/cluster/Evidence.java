@@ -1,16 +1,22 @@
 package io.nonet.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.RunFolder;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Saves logs and state of all nodes in the run's folder, to explain a failure: agents' logs, what each agent sees, configuration
@@ -22,8 +28,8 @@ public final class Evidence {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(4);
 
     private static final int LOG_LINES = 5000;
-    private static final String CONSUL = "/etc/consul.d/consul.json";
-    private static final String NOMAD = "/etc/nomad.d/nomad.json";
+    private static final String CONSUL = NodeFiles.CONSUL;
+    private static final String NOMAD = NodeFiles.NOMAD;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Evidence() {}
@@ -32,12 +38,15 @@ public final class Evidence {
         Parallel.forEach(
                 cluster.topology().nodes(),
                 node -> collect(
-                        cluster.machine(node), folder, cluster.timeline().redaction()));
+                        cluster.topology(),
+                        cluster.machine(node),
+                        folder,
+                        cluster.timeline().redaction()));
     }
 
-    private static void collect(Machine machine, RunFolder folder, Redaction ofRun) {
+    private static void collect(Topology topology, Machine machine, RunFolder folder, Redaction ofRun) {
         NodeSpec node = machine.node();
-        Redaction redaction = ofRun.and(gossipKeys(machine));
+        Redaction redaction = ofRun.and(secrets(machine));
         String prefix = "nodes/" + node.name() + "/";
         for (Service service : Service.values()) {
             String log = orReason(() -> machine.log(service, LOG_LINES));
@@ -45,14 +54,22 @@ public final class Evidence {
                 folder.attach(prefix + service.label() + ".log", log, redaction);
             }
         }
-        List<String> files = new ArrayList<>(List.of("/etc/nonet/machine.env", CONSUL));
+        List<String> files = new ArrayList<>(List.of(NodeFiles.ENVIRONMENT));
         Map<String, String> commands = new LinkedHashMap<>();
         commands.put("packet-filter", "nft list ruleset");
         commands.put("toxiproxy-links", "toxiproxy-cli list");
         commands.put("processes", "ps axfo pid,stat,etime,comm");
-        commands.put("consul-members", "consul members");
-        commands.put("consul-raft-peers", "consul operator raft list-peers");
-        if (node.role().runsNomad()) {
+        for (String service : Components.services(topology, node)) {
+            if (Stream.of(Service.values()).noneMatch(known -> known.label().equals(service))) {
+                commands.put(service, "tail -n " + LOG_LINES + " /var/log/nonet/" + service + "/current");
+            }
+        }
+        if (node.runs(Agent.CONSUL)) {
+            files.add(CONSUL);
+            commands.put("consul-members", "consul members");
+            commands.put("consul-raft-peers", "consul operator raft list-peers");
+        }
+        if (node.runs(Agent.NOMAD)) {
             files.add(NOMAD);
             commands.put("nomad-members", "nomad server members");
             commands.put("nomad-raft-peers", "nomad operator raft list-peers");
@@ -64,11 +81,14 @@ public final class Evidence {
                 folder.attach(prefix + name + ".txt", orReason(() -> output(machine, command)), redaction));
     }
 
-    private static List<String> gossipKeys(Machine machine) {
+    private static List<String> secrets(Machine machine) {
         List<String> keys = new ArrayList<>();
         for (String path : List.of(CONSUL, NOMAD)) {
             try {
-                keys.addAll(JSON.readTree(read(machine, path)).findValuesAsText("encrypt"));
+                JsonNode configuration = JSON.readTree(read(machine, path));
+                keys.addAll(configuration.findValuesAsText("encrypt"));
+                keys.addAll(configuration.findValuesAsText("token"));
+                configuration.at("/acl/tokens").forEach(token -> keys.add(token.asText()));
             } catch (MachineException | JsonProcessingException e) {
                 // Without a readable configuration there is no key to redact.
             }

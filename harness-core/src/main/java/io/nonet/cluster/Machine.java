@@ -22,10 +22,10 @@ public interface Machine {
     /** The address by which other nodes reach it. */
     String address();
 
-    /** The HTTPS address by which the host reaches the node's Consul agent, with a client certificate. It may change at a restart. */
+    /** The HTTPS address by which the host reaches the node's Consul agent, with a client certificate. It may change at a restart. Only for a node that runs Consul. */
     URI consul();
 
-    /** The HTTPS address by which the host reaches the node's Nomad agent; empty on a Consul server. */
+    /** The HTTPS address by which the host reaches the node's Nomad agent; empty if it runs none. */
     Optional<URI> nomad();
 
     /** The HTTP address by which the host reaches the control API of the node's Toxiproxy, on loopback only. */

@@ -6,25 +6,14 @@ import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.ServerHealth;
-import io.nonet.client.consul.CatalogService;
-import io.nonet.client.consul.Consistency;
-import io.nonet.client.consul.KeyValue;
-import io.nonet.client.consul.KeyValues;
-import io.nonet.client.nomad.DriverState;
-import io.nonet.client.nomad.NodeStub;
 import io.nonet.observe.Observation;
-import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -32,7 +21,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Checks whether a cluster is ready. All of this must hold at the same time:
+ * Checks whether a cluster is ready. All of this must hold at the same time, the parts about Consul only if it has that:
  *
  * <ul>
  *   <li>every agent answers and names the same leader;
@@ -53,12 +42,8 @@ public final class Readiness {
     /** The shortest time between two records in the run file of what a wait is for. */
     private static final Duration RECORD_INTERVAL = Duration.ofSeconds(1);
 
-    private static final String KEY = "nonet/ready";
-
     private final Cluster cluster;
-    private final Topology topology;
-    private final AgentSystem consul;
-    private final AgentSystem nomad;
+    private final List<AgentSystem> systems;
     /** A stage is checked once the one before it holds: without leaders, the other checks would all fail. Cheap checks come first. */
     private final List<List<Condition>> stages;
 
@@ -68,24 +53,21 @@ public final class Readiness {
 
     Readiness(Cluster cluster) {
         this.cluster = cluster;
-        this.topology = cluster.topology();
-        this.consul = cluster.consulSystem();
-        this.nomad = cluster.nomadSystem();
-        this.stages = List.of(
-                List.of(() -> leaderProblems(consul), () -> leaderProblems(nomad)),
-                List.of(
-                        () -> autopilotProblems(nomad),
-                        () -> autopilotProblems(consul),
-                        this::clientProblems,
-                        () -> catalogProblems("nomad", topology.nomadServers()),
-                        () -> catalogProblems("nomad-client", topology.nomadClients()),
-                        () -> gossipProblems(consul),
-                        this::keyValueProblems));
+        this.systems = cluster.systems();
+        List<Condition> leaders = new ArrayList<>();
+        List<Condition> rest = new ArrayList<>();
+        for (AgentSystem system : systems) {
+            leaders.add(() -> leaderProblems(system));
+            // Nomad's come first: they take longest to hold, and Consul's include a write.
+            rest.addAll(0, system.control().conditions());
+            rest.add(0, () -> autopilotProblems(system));
+        }
+        this.stages = List.of(leaders, rest);
         this.recordedAt = cluster.timeline().nanos();
     }
 
     /** Something that must hold in a ready cluster. */
-    private interface Condition {
+    interface Condition {
         /** What is wrong, with the values found; empty if the condition holds. An exception means that it does not hold. */
         List<String> problems();
     }
@@ -116,7 +98,7 @@ public final class Readiness {
      */
     public void recover(Duration limit) {
         await(limit, stages, every(JOIN_WAIT, Duration.ZERO, () -> {
-            for (AgentSystem system : List.of(consul, nomad)) {
+            for (AgentSystem system : systems) {
                 List<String> joined = rejoin(system);
                 if (!joined.isEmpty()) {
                     log("made agents join again: " + String.join(", ", joined));
@@ -133,6 +115,10 @@ public final class Readiness {
      * @throws NotReadyException if it takes longer than the limit
      */
     void awaitGossip(Duration limit) {
+        if (!cluster.topology().hasConsul()) {
+            return;
+        }
+        AgentSystem consul = cluster.consulSystem();
         List<Condition> gossip = List.of(() -> gossipProblems(consul));
         await(limit, List.of(gossip), every(GOSSIP_WAIT, GOSSIP_WAIT, () -> rejoin(consul)));
     }
@@ -331,77 +317,7 @@ public final class Readiness {
         return members.stream().filter(Member::isAlive).map(Member::name).collect(toCollection(TreeSet::new));
     }
 
-    private static Set<String> names(List<NodeSpec> nodes) {
+    static Set<String> names(List<NodeSpec> nodes) {
         return nodes.stream().map(NodeSpec::name).collect(toCollection(TreeSet::new));
-    }
-
-    private List<String> keyValueProblems() {
-        String value = Long.toHexString(System.nanoTime());
-        KeyValues kv = cluster.consul().kv();
-        kv.put(KEY, value);
-        String read = kv.get(KEY, Consistency.CONSISTENT).map(KeyValue::text).orElse("nothing");
-        return read.equals(value) ? List.of() : List.of("KV " + KEY + ": wrote " + value + ", read " + read);
-    }
-
-    private List<String> clientProblems() {
-        // Each client passes this call on to a server. This wakes its first heartbeat, which can otherwise take 10 s.
-        Parallel.map(
-                topology.nomadClients(),
-                client -> cluster.nomad(client).stale().status().leader());
-        List<NodeStub> registered = cluster.nomad().nodes().list();
-        return topology.nomadClients().stream()
-                .flatMap(client -> registrationProblems(topology, client, registered).stream())
-                .toList();
-    }
-
-    /** What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal. */
-    static List<String> registrationProblems(Topology topology, NodeSpec client, List<NodeStub> registered) {
-        String onClient = " --name " + topology.name() + " " + client.name();
-        String restart = ". If this lasts, run nonet restart" + onClient + " nomad.";
-        String runNomad = ". Run nonet exec" + onClient + " -- nomad node ";
-        List<NodeStub> own = registered.stream()
-                .filter(node -> node.name().equals(client.name()))
-                .toList();
-        List<NodeStub> live = own.stream().filter(node -> !node.isDown()).toList();
-        if (live.isEmpty()) {
-            return List.of(client.name() + ": expected ready in Nomad, found "
-                    + (own.isEmpty() ? "no registration" : "down") + restart);
-        }
-        if (live.size() > 1) {
-            // Nomad would still place allocations on the old one, where nothing runs them.
-            NodeStub old = Collections.min(live, Comparator.comparingLong(NodeStub::createIndex));
-            return List.of(client.name() + ": expected one registration in Nomad that is not down, found " + live.size()
-                    + ". Wait until the old one has missed its heartbeat, usually within 30 s, or run nonet exec"
-                    + onClient + " -- nomad operator api -X POST /v1/node/" + old.id() + "/purge.");
-        }
-        NodeStub node = live.get(0);
-        List<String> problems = new ArrayList<>();
-        if (!node.isReady() || !node.isEligible() || node.drain()) {
-            String remedy = node.drain()
-                    ? runNomad + "drain -self -disable."
-                    : node.isEligible() ? restart : runNomad + "eligibility -self -enable.";
-            problems.add(node.name() + ": expected ready and eligible, found " + node.status() + " and "
-                    + node.schedulingEligibility() + (node.drain() ? ", draining" : "") + remedy);
-        }
-        for (Driver driver : topology.drivers()) {
-            if (!node.hasHealthyDriver(driver.label())) {
-                problems.add(node.name() + ": driver " + driver.label() + " is not healthy: "
-                        + Optional.ofNullable(node.drivers().get(driver.label()))
-                                .map(DriverState::healthDescription)
-                                .orElse("Nomad has not found it")
-                        + ". If this lasts, run nonet heal --name " + topology.name() + ".");
-            }
-        }
-        return problems;
-    }
-
-    private List<String> catalogProblems(String service, List<NodeSpec> nodes) {
-        Set<String> expected = names(nodes);
-        Set<String> found = cluster.consul().catalog().service(service).stream()
-                .map(CatalogService::node)
-                .collect(toCollection(TreeSet::new));
-        return found.equals(expected)
-                ? List.of()
-                : List.of("Consul's catalog, service " + service + ": expected " + expected + ", found " + found);
     }
 }

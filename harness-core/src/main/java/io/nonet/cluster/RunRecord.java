@@ -56,8 +56,7 @@ public record RunRecord(RunFolder folder, RunFile file, Timeline timeline, Strin
                 clock.instant(),
                 seed,
                 topology.nodes().stream()
-                        .map(node ->
-                                new RunStarted.Node(node.name(), node.role().label()))
+                        .map(node -> new RunStarted.Node(node.name(), node.rolesLabel()))
                         .toList(),
                 topology.versionsByAgent(),
                 images,

@@ -12,7 +12,7 @@ record RunitServices(Machine machine) implements ServiceControl {
     /** How long {@code sv} waits for a service to end. Shorter than {@link #LIMIT}, so that sv reports a service that does not end. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
 
-    /** Prints each service that is frozen or down, then resumes and starts it. */
+    /** Prints each service that is frozen or down, then resumes and starts it. Also those that are no {@link Service}. */
     private static final String REVIVE = """
             for service in SERVICES; do
                 folder=/etc/service/$service
@@ -26,6 +26,10 @@ record RunitServices(Machine machine) implements ServiceControl {
                 esac
                 sv cont $folder >/dev/null && sv up $folder >/dev/null || exit 1
             done
+            for folder in /etc/service/*; do
+                case ${folder##*/} in KNOWN) ;; *) sv cont $folder >/dev/null; sv up $folder >/dev/null ;; esac
+            done
+            true
             """;
 
     /**
@@ -85,8 +89,10 @@ record RunitServices(Machine machine) implements ServiceControl {
 
     @Override
     public Map<Service, String> revive(List<Service> services) {
+        String known = Stream.of(Service.values()).map(Service::label).collect(Collectors.joining("|"));
         String labels = services.stream().map(Service::label).collect(Collectors.joining(" "));
-        List<String> command = List.of("sh", "-c", REVIVE.replace("SERVICES", labels));
+        List<String> command =
+                List.of("sh", "-c", REVIVE.replace("SERVICES", labels).replace("KNOWN", known));
         String printed = machine.run(LIMIT, "cannot start or resume services " + labels, command);
         List<String> lines = printed.lines().toList();
         return services.stream()

@@ -1,10 +1,9 @@
 package io.nonet.cluster;
 
 import io.nonet.topology.Agent;
-import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Components;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +12,7 @@ import java.util.Locale;
 public enum Service {
     /** The node's packet filter rules and its Toxiproxy. */
     LINK,
-    /** The Consul agent, on every node. */
+    /** The Consul agent, on every node of a cluster with Consul. */
     CONSUL,
     /** The Nomad agent, on Nomad servers and clients. */
     NOMAD,
@@ -29,15 +28,11 @@ public enum Service {
         return valueOf(agent.name());
     }
 
-    /** The services that a node runs, by its role; the machine does not start the others. */
+    /** Those of these services that a node runs; the machine does not start the others. */
     public static List<Service> of(Topology topology, NodeSpec node) {
+        List<String> labels = Components.services(topology, node);
         return Arrays.stream(values())
-                .filter(service -> switch (service) {
-                    case LINK, CONSUL -> true;
-                    case NOMAD -> node.role().runsNomad();
-                    case DOCKERD ->
-                        node.role() == Role.NOMAD_CLIENT && topology.drivers().contains(Driver.DOCKER);
-                })
+                .filter(service -> labels.contains(service.label()))
                 .toList();
     }
 }

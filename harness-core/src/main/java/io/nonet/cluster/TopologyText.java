@@ -1,16 +1,23 @@
 package io.nonet.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Addresses;
+import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
+import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
+import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +39,64 @@ public final class TopologyText {
                 .put("raft-multiplier", topology.raftMultiplier());
         label.set("drivers", JSON.valueToTree(topology.drivers()));
         label.set("node-versions", JSON.valueToTree(topology.nodeVersions()));
-        label.set("nodes", JSON.valueToTree(topology.nodes()));
+        if (topology.acl()) {
+            label.put("acl", true);
+        }
+        if (topology.plainApi()) {
+            label.put("plain-api", true);
+        }
+        ArrayNode nodes = label.putArray("nodes");
+        topology.nodes().forEach(node -> write(node, nodes.addObject()));
         return label.toString();
+    }
+
+    /** A node of one role is written as the first release wrote it, so that release can still use and remove such a cluster. */
+    private static void write(NodeSpec node, ObjectNode json) {
+        json.put("name", node.name()).put("role", node.role().name());
+        if (node.equals(new NodeSpec(node.name(), node.role()))) {
+            return;
+        }
+        node.runs().forEach(json.putArray("runs")::add);
+        ClientSettings client = node.client();
+        client.datacenter().ifPresent(name -> json.put("datacenter", name));
+        client.nodeClass().ifPresent(name -> json.put("class", name));
+        client.pool().ifPresent(name -> json.put("pool", name));
+        client.cpu().ifPresent(megahertz -> json.put("cpu", megahertz));
+        client.memory().ifPresent(megabytes -> json.put("memory", megabytes));
+        json.put("privileged", client.privileged());
+        json.set("meta", JSON.valueToTree(client.meta()));
+        json.set("drivers", JSON.valueToTree(client.drivers()));
+        json.set("host-volumes", JSON.valueToTree(client.hostVolumes()));
+        json.set("host-networks", JSON.valueToTree(client.hostNetworks()));
+        json.set("capabilities", JSON.valueToTree(client.capabilities()));
+    }
+
+    private static NodeSpec node(JsonNode json) {
+        String name = json.required("name").asText();
+        if (!json.has("runs")) {
+            return new NodeSpec(name, Role.valueOf(json.required("role").asText()));
+        }
+        return new NodeSpec(
+                name,
+                list(json, "runs", String[].class),
+                new ClientSettings(
+                        json.optional("datacenter").map(JsonNode::asText),
+                        json.optional("class").map(JsonNode::asText),
+                        json.optional("pool").map(JsonNode::asText),
+                        JSON.convertValue(json.required("meta"), new TypeReference<Map<String, String>>() {}),
+                        Set.copyOf(list(json, "drivers", Driver[].class)),
+                        list(json, "host-volumes", HostVolume[].class),
+                        list(json, "host-networks", String[].class),
+                        json.optional("cpu").stream().mapToInt(JsonNode::asInt).findFirst(),
+                        json.optional("memory").stream()
+                                .mapToInt(JsonNode::asInt)
+                                .findFirst(),
+                        json.path("privileged").asBoolean(),
+                        list(json, "capabilities", String[].class)));
+    }
+
+    private static <T> List<T> list(JsonNode json, String field, Class<T[]> type) {
+        return List.of(JSON.convertValue(json.required(field), type));
     }
 
     /** Reads a topology; empty if the text is null or not in this format. */
@@ -48,14 +111,16 @@ public final class TopologyText {
                     label.path("datacenter").asText(),
                     label.path("region").asText(),
                     Optional.of(Subnet.parse(label.path("subnet").asText())),
-                    List.of(JSON.convertValue(label.withArray("nodes"), NodeSpec[].class)),
+                    label.path("nodes").valueStream().map(TopologyText::node).toList(),
                     new Versions(
                             label.path("consul").asText(), label.path("nomad").asText()),
                     label.path("raft-multiplier").asInt(),
                     Set.of(JSON.convertValue(label.withArray("drivers"), Driver[].class)),
                     List.of(),
                     // Empty if there is no such field, as in labels that an older version wrote.
-                    List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class))));
+                    List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
+                    label.path("acl").asBoolean(),
+                    label.path("plain-api").asBoolean()));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

@@ -1,8 +1,11 @@
 package io.nonet.cluster;
 
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.UpgradeRules;
+import io.nonet.topology.VersionFacts;
 import java.util.List;
 
 /** Refuses versions of Consul and Nomad before a cluster is launched with them, or upgraded to them. */
@@ -28,6 +31,21 @@ public final class VersionCheck {
             if (release.standing() == Release.Standing.REFUSED) {
                 throw new EnvironmentUnusableException(
                         release.warning().orElseThrow(), "Choose another version; nonet versions lists them.");
+            }
+        }
+        for (NodeSpec node : upgraded.nomadClients()) {
+            if (node.client().pool().isPresent()) {
+                upgraded.nomadNodes().stream()
+                        .filter(other -> (other.equals(node) || other.is(Role.NOMAD_SERVER))
+                                && !VersionFacts.NODE_POOLS.holdsOn(upgraded, other))
+                        .findFirst()
+                        .ifPresent(old -> {
+                            throw new EnvironmentUnusableException(
+                                    node.name() + " is in a node pool, but Nomad "
+                                            + upgraded.versions(old).nomad() + " has no node pools.",
+                                    "Choose Nomad " + VersionFacts.NODE_POOLS.versions()
+                                            + ", or remove pool from the topology.");
+                        });
             }
         }
         List<String> refusals = UpgradeRules.refusals(topology, upgraded);

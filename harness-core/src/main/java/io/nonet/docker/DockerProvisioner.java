@@ -236,6 +236,7 @@ public final class DockerProvisioner implements Provisioner {
             Lease lease,
             Function<NodeSpec, List<MachineFile>> files,
             Consumer<NodeSpec> started) {
+        List<String> withheld = preflight().withheldCapabilities();
         // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
         // call is in progress any more, so that a removal finds all containers.
         Parallel.forEach(PARALLEL, topology.nodes(), node -> {
@@ -243,7 +244,7 @@ public final class DockerProvisioner implements Provisioner {
             labels.put(Labels.NODE, node.name());
             labels.put(Labels.ROLE, node.role().label());
             var container = new MachineContainer(docker(), topology, node, addresses.of(node), labels);
-            container.create();
+            container.create(withheld);
             container.start(files);
             started.accept(node);
         });

@@ -23,6 +23,7 @@ import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Components;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -45,10 +47,13 @@ record MachineContainer(
             // Toxiproxy dials one connection of a link after another: a dead peer blocks the link for 3 s, not 70 s.
             "net.ipv4.tcp_syn_retries", "1");
 
+    private static final Set<String> NEWEST = Set.of("PERFMON", "BPF", "CHECKPOINT_RESTORE");
+
     /** Of SELinux: its rules for containers forbid the packet filter, mounts and the engine inside. */
     private static final List<String> SECURITY = List.of("seccomp=unconfined", "apparmor=unconfined", "label=disable");
 
-    void create() {
+    /** @param withheld the capabilities that the engine cannot grant */
+    void create(List<String> withheld) {
         try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions(node)))) {
             if (runsDocker()) {
                 docker.createVolumeCmd()
@@ -65,7 +70,7 @@ record MachineContainer(
                     .withStdinOpen(true)
                     .withStdInOnce(true)
                     .withAttachStdin(true)
-                    .withHostConfig(host())
+                    .withHostConfig(host(withheld))
                     .exec();
         } catch (ConflictException e) {
             throw new EnvironmentUnusableException(
@@ -92,14 +97,13 @@ record MachineContainer(
 
     /** The ports that the host reaches, through loopback only. */
     private List<ExposedPort> published() {
-        return Stream.of(Port.CONSUL_HTTPS, Port.NOMAD_HTTPS, Port.TOXIPROXY_CONTROL)
-                .filter(port -> port != Port.NOMAD_HTTPS || node.role().runsNomad())
+        return Stream.concat(Components.apis(topology, node).stream(), Stream.of(Port.TOXIPROXY_CONTROL))
                 .map(port -> ExposedPort.tcp(port.number()))
                 .toList();
     }
 
-    private HostConfig host() {
-        HostConfig host = rights(node.role())
+    private HostConfig host(List<String> withheld) {
+        HostConfig host = rights(topology, node)
                 .withNetworkMode(topology.name())
                 .withPortBindings(published().stream()
                         .map(port -> new PortBinding(Ports.Binding.bindIp("127.0.0.1"), port))
@@ -107,33 +111,31 @@ record MachineContainer(
                 .withSysctls(SYSCTLS)
                 // Services keep their own logs; what a dying init prints is all that comes here.
                 .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "1m")));
-        if (node.role() == Role.NOMAD_CLIENT) {
+        if (node.is(Role.NOMAD_CLIENT)) {
             host.withCgroupnsMode("private").withDeviceCgroupRules(List.of("a *:* rwm"));
         }
-        if (runsDocker()) {
-            // overlay2 does not stack on the container's own overlay file system.
+        if (Components.capabilities(topology, node).contains(Capability.ALL.name())) {
+            // A kernel that is too old for the last ones withholds them, too, and its engine would refuse their names.
+            host.withCapDrop(withheld.stream()
+                    .filter(name -> !NEWEST.contains(name))
+                    .map(Capability::valueOf)
+                    .toArray(Capability[]::new));
+        }
+        if (runsDocker()) { // overlay2 does not stack on the container's own overlay file system.
             host.withBinds(Bind.parse(name() + "-docker:/var/lib/docker"));
         }
         return host;
     }
 
-    /** What the engine lets a machine of this role do; {@link Preflight} tries with the same. */
-    static HostConfig rights(Role role) {
+    /** What the engine lets the machine of a node do; {@link Preflight} tries with the same. */
+    static HostConfig rights(Topology topology, NodeSpec node) {
         return HostConfig.newHostConfig()
-                .withCapAdd(capabilities(role).toArray(new Capability[0]))
+                .withCapAdd(Components.capabilities(topology, node).stream()
+                        .map(Capability::valueOf)
+                        .toArray(Capability[]::new))
                 .withSecurityOpts(SECURITY)
                 // An engine with userns-remap would give root on the machine no rights over its network and mounts.
                 .withUsernsMode("host");
-    }
-
-    /**
-     * The capabilities that it needs beyond a container's usual ones: NET_ADMIN for the packet filter, SYS_PTRACE to make an agent's disk
-     * fail where Yama restricts tracing; a client's Docker engine and exec driver also make namespaces and mounts.
-     */
-    static List<Capability> capabilities(Role role) {
-        return role == Role.NOMAD_CLIENT
-                ? List.of(Capability.NET_ADMIN, Capability.SYS_PTRACE, Capability.SYS_ADMIN)
-                : List.of(Capability.NET_ADMIN, Capability.SYS_PTRACE);
     }
 
     /**
@@ -198,7 +200,7 @@ record MachineContainer(
             return "Free disk space on the engine's host: docker system df shows what Docker uses.";
         }
         if (answer.contains("caps") || answer.contains("operation not permitted")) {
-            return "The machine needs " + capabilities(node.role())
+            return "The machine needs " + Components.capabilities(topology, node)
                     + " with seccomp and AppArmor unconfined; use an engine that can grant them.";
         }
         return "Check the engine's log; nonet doctor checks all requirements.";

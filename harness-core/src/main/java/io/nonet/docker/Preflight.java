@@ -13,10 +13,12 @@ import com.github.dockerjava.api.model.Info;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.LinuxCapabilities;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,10 +26,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -44,8 +48,6 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     private static final String DISK = "disk";
 
     /** The numbers of capabilities, from linux/capability.h. */
-    private static final Map<String, Integer> BIT_NUMBERS = Map.of("NET_ADMIN", 12, "SYS_PTRACE", 19, "SYS_ADMIN", 21);
-
     /** Nine machines write about 0.3 GiB in their first minutes. */
     private static final long MIN_FREE_BYTES = 1L << 30;
 
@@ -95,7 +97,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     List<Requirement> requirements(Topology topology) {
         Info engine = info();
         boolean hasClients = !topology.nomadClients().isEmpty();
-        boolean needsOverlay = hasClients && topology.drivers().contains(Driver.DOCKER);
+        boolean needsOverlay = !topology.nomadClients(Driver.DOCKER).isEmpty();
         Stream<Requirement> ofEngine =
                 Stream.of(image(topology), engineType(engine, hasClients), ports(), controlGroups(engine, hasClients));
         Stream<Requirement> ofHost = engineProcess()
@@ -125,6 +127,20 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
 
     /** Known problems of a cluster of this topology on this engine that do not prevent its launch. */
     List<String> warnings(Topology topology) {
+        String mighty = topology.nodes().stream()
+                .filter(node -> node.client().privileged()
+                        || !node.client().capabilities().isEmpty())
+                .map(NodeSpec::name)
+                .collect(Collectors.joining(", "));
+        List<String> warnings = new ArrayList<>(deviceWarnings(topology));
+        if (!mighty.isEmpty()) {
+            warnings.add("Tasks on " + mighty + " may be privileged or have further capabilities, as the topology asks."
+                    + " These rights apply to the kernel of the engine's host, so run only jobs that you trust.");
+        }
+        return warnings;
+    }
+
+    private List<String> deviceWarnings(Topology topology) {
         List<String> affected = topology.nomadClients().stream()
                 .map(node -> topology.versions(node).nomad())
                 .distinct()
@@ -299,21 +315,14 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** @param process the engine's folder in {@code /proc}; its bounding set has the capabilities that it can grant to containers */
     private static Requirement capabilities(Topology topology, Path process) {
         List<String> needed = topology.nodes().stream()
-                .flatMap(node -> MachineContainer.capabilities(node.role()).stream())
+                .flatMap(node -> Components.capabilities(topology, node).stream())
                 .distinct()
-                .map(Enum::name)
                 .toList();
-        Optional<Long> granted = text(process.resolve("status"))
-                .lines()
-                .filter(line -> line.startsWith("CapBnd:"))
-                .map(line -> Long.parseUnsignedLong(line.substring(7).strip(), 16))
-                .findFirst();
-        if (granted.isEmpty()) {
+        Optional<List<String>> withheld = withheld(process);
+        if (withheld.isEmpty()) {
             return Requirement.unknown(CAPABILITIES, NOT_ON_THIS_HOST);
         }
-        List<String> missing = needed.stream()
-                .filter(name -> (granted.get() >> BIT_NUMBERS.getOrDefault(name, 63) & 1) == 0)
-                .toList();
+        List<String> missing = needed.stream().filter(withheld.get()::contains).toList();
         return missing.isEmpty()
                 ? Requirement.met(CAPABILITIES, String.join(", ", needed))
                 : Requirement.missing(
@@ -321,6 +330,24 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                         "The engine cannot grant machines " + String.join(", ", missing)
                                 + ", because it runs without them itself.",
                         "Start the engine with these capabilities (a container: --privileged), or use another host.");
+    }
+
+    /** The capabilities that the engine cannot grant, such as {@code SYS_RESOURCE}; none if that cannot be seen from here. */
+    List<String> withheldCapabilities() {
+        return engineProcess().flatMap(Preflight::withheld).orElse(List.of());
+    }
+
+    private static Optional<List<String>> withheld(Path process) {
+        List<String> names = LinuxCapabilities.NAMES;
+        return text(process.resolve("status"))
+                .lines()
+                .filter(line -> line.startsWith("CapBnd:"))
+                .map(line -> Long.parseUnsignedLong(line.substring(7).strip(), 16))
+                .findFirst()
+                .map(granted -> IntStream.range(0, names.size())
+                        .filter(bit -> (granted >> bit & 1) == 0)
+                        .mapToObj(bit -> names.get(bit).toUpperCase(Locale.ROOT))
+                        .toList());
     }
 
     private static Requirement diskSpace(Info engine) {
@@ -367,7 +394,9 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** Checks in a temporary container whether the kernel and the engine support what machines need. */
     private List<Requirement> probe(String image) {
         List<String> printed;
-        HostConfig host = MachineContainer.rights(Role.NOMAD_CLIENT).withNetworkMode("none");
+        Topology usual = Topology.nineNodes();
+        NodeSpec client = usual.nomadClients().get(0);
+        HostConfig host = MachineContainer.rights(usual, client).withNetworkMode("none");
         try (TemporaryContainer container =
                 TemporaryContainer.create(docker, image, settings -> settings.withEntrypoint("sh", "-c", PROBE)
                         .withHostConfig(host))) {
@@ -377,7 +406,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
             return List.of(Requirement.missing(
                     CAPABILITIES,
                     "The engine cannot start a container with the capabilities that machines need, "
-                            + MachineContainer.capabilities(Role.NOMAD_CLIENT) + ": "
+                            + Components.capabilities(usual, client) + ": "
                             + String.valueOf(e.getMessage()).strip(),
                     "Use an engine that can grant them; its log has the details."));
         }

@@ -5,9 +5,12 @@ import io.nonet.cluster.Keep;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Driver;
+import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
@@ -15,12 +18,14 @@ import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * The cluster that a test needs.
@@ -29,8 +34,13 @@ import java.util.stream.Collectors;
  * @param fresh whether the test needs a new cluster, which no other test uses
  * @param moreServers whether a running cluster may have more servers than the topology
  * @param keep what to keep after the test
+ * @param needs if there are any, a running cluster that meets them may have other nodes than the topology
  */
-record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep) {
+record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep, List<Needs> needs) {
+    ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Keep keep) {
+        this(topology, fresh, moreServers, keep, List.of());
+    }
+
     /**
      * Reads a test's annotation.
      *
@@ -38,10 +48,50 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
      * @throws TopologyException if the file or a version is wrong
      */
     static ClusterRequest of(Class<?> test, NonetTest annotation) {
-        Topology topology = topology(test, annotation.config());
+        Topology inFile = topology(test, annotation.config());
+        TopologyBuilder builder = inFile.toBuilder()
+                .consul(inFile.hasConsul() && !annotation.noConsul())
+                .acl(inFile.acl() || annotation.acl())
+                .plainApi(inFile.plainApi() || annotation.plainApi());
+        Topology topology =
+                (annotation.layout().isEmpty() ? builder : builder.layout(Layout.of(annotation.layout()))).build();
         topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());
         topology = annotation.nomad().isEmpty() ? topology : topology.withVersion(Agent.NOMAD, annotation.nomad());
-        return new ClusterRequest(topology, annotation.fresh(), annotation.moreServers(), annotation.keep());
+        return new ClusterRequest(
+                topology, annotation.fresh(), annotation.moreServers(), annotation.keep(), needs(test));
+    }
+
+    static List<Needs> needs(AnnotatedElement test) {
+        return AnnotationSupport.findAnnotation(test, Needs.class).stream().toList();
+    }
+
+    /** What a topology lacks of these needs, each such as {@code 3 Nomad clients}. */
+    static List<String> lacks(List<Needs> needs, Topology found) {
+        List<String> lacks = new ArrayList<>();
+        for (Needs need : needs) {
+            if (need.consul() && !found.hasConsul()) {
+                lacks.add("Consul");
+            }
+            found.agents().stream()
+                    .filter(agent -> found.nodes(agent.servers()).size() < need.servers())
+                    .forEach(agent -> lacks.add(need.servers() + " " + agent.title() + " servers"));
+            List<NodeSpec> clients = found.nomadClients();
+            if (clients.size() < need.clients()) {
+                lacks.add(need.clients() == 1 ? "a Nomad client" : need.clients() + " Nomad clients");
+            }
+            if (need.usualClients()
+                    && (clients.size() != 3 || !clients.stream().allMatch(client -> isUsual(found, client)))) {
+                lacks.add(
+                        "exactly 3 Nomad clients, in the datacenter dc1 and the default pool, with the driver raw_exec");
+            }
+        }
+        return lacks;
+    }
+
+    private static boolean isUsual(Topology topology, NodeSpec client) {
+        return topology.datacenter(client).equals("dc1")
+                && client.client().pool().isEmpty()
+                && topology.drivers(client).contains(Driver.RAW_EXEC);
     }
 
     /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if it is empty. */
@@ -90,8 +140,14 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         }
     }
 
-    /** Checks that a scenario supports the versions of a cluster. */
+    /** Checks that a scenario supports the versions of a cluster, and its ACLs. */
     static void requireVersions(Scenario scenario, Topology cluster) {
+        if (cluster.acl() && !scenario.notWithAcl().isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Scenario " + scenario.name() + " cannot run on a cluster with ACLs: " + scenario.notWithAcl()
+                            + ".",
+                    "Run it without --acl, and without acl: true in the topology file.");
+        }
         for (Agent agent : Agent.values()) {
             VersionRange range = versions(scenario, agent);
             cluster.nodes(agent).stream()
@@ -113,6 +169,32 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
 
     /** The differences between a running cluster and the request. Its name, its network and additional drivers do not matter. */
     List<String> differences(Topology found) {
+        List<String> differences = needs.isEmpty() ? otherNodes(found) : new ArrayList<>();
+        lacks(needs, found).forEach(lack -> differences.add("it needs " + lack));
+        if (topology.acl() && !found.acl()) {
+            differences.add("it has no ACLs");
+        }
+        if (topology.plainApi() && !found.plainApi()) {
+            differences.add("it has no plain API");
+        }
+        for (Agent agent : Agent.values()) {
+            if (!acceptsVersions(agent, found)) {
+                compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));
+            }
+        }
+        if (!topology.configuration().equals(found.configuration())
+                && !topology.configuration().isEmpty()) {
+            // It may contain secrets, so it is not stored with the cluster.
+            differences.add("configuration: expected "
+                    + topology.configuration().stream()
+                            .map(ConfigurationFile::name)
+                            .collect(Collectors.joining(", "))
+                    + ", which cannot be checked on a running cluster");
+        }
+        return differences;
+    }
+
+    private List<String> otherNodes(Topology found) {
         List<String> differences = new ArrayList<>();
         String missing = names(topology, node -> !found.nodes().contains(node));
         String surplus = names(
@@ -125,23 +207,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         }
         compare(differences, "datacenter", topology.datacenter(), found.datacenter());
         compare(differences, "region", topology.region(), found.region());
-        for (Agent agent : Agent.values()) {
-            if (!acceptsVersions(agent, found)) {
-                compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));
-            }
-        }
         compare(differences, "raft-multiplier", topology.raftMultiplier(), found.raftMultiplier());
         if (!found.drivers().containsAll(topology.drivers())) {
             compare(differences, "drivers", topology.drivers(), found.drivers());
-        }
-        if (!topology.configuration().equals(found.configuration())
-                && !topology.configuration().isEmpty()) {
-            // It may contain secrets, so it is not stored with the cluster.
-            differences.add("configuration: expected "
-                    + topology.configuration().stream()
-                            .map(ConfigurationFile::name)
-                            .collect(Collectors.joining(", "))
-                    + ", which cannot be checked on a running cluster");
         }
         return differences;
     }

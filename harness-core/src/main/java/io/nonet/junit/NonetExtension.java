@@ -233,7 +233,13 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
                 given == null ? settings.withVersions(test, request.topology(), chosen) : given,
                 request.fresh(),
                 request.moreServers(),
-                settings.keep().orElse(request.keep()));
+                settings.keep().orElse(request.keep()),
+                request.needs().isEmpty()
+                        ? List.of()
+                        : Stream.concat(
+                                        request.needs().stream(),
+                                        ClusterRequest.needs(context.getRequiredTestMethod()).stream())
+                                .toList());
     }
 
     /** The pool of JUnit's launcher session. Surefire's forks run each class by a request of its own within that session. */

@@ -34,6 +34,18 @@ public @interface NonetTest {
      */
     String config() default "";
 
+    /** The nodes by name: {@code nine}, {@code three} or {@code single}; empty for the topology's. */
+    String layout() default "";
+
+    /** Whether the cluster is one of Nomad without Consul, even if the topology has Consul. */
+    boolean noConsul() default false;
+
+    /** Whether the cluster has ACLs, even if the topology has none. The test's clients have the operator's tokens. */
+    boolean acl() default false;
+
+    /** Whether tasks can call the agents in plain HTTP, even if the topology does not say so. */
+    boolean plainApi() default false;
+
     /** The version of Consul, such as {@code 1.15.4}; empty for the topology's. */
     String consul() default "";
 

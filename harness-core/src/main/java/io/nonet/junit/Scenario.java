@@ -20,6 +20,9 @@ public @interface Scenario {
     /** The typical duration of all its tests on two cores, without the launch of a cluster. */
     int typicalSeconds();
 
+    /** Why it cannot run on a cluster with ACLs, such as {@code its load balancers have no tokens}; empty if it can. */
+    String notWithAcl() default "";
+
     /** The versions of Consul that it runs on, such as {@code >= 1.14, < 1.20}; all if empty. */
     String consul() default "";
 

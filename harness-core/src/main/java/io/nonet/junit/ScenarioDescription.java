@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.topology.Agent;
-import io.nonet.topology.Role;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -66,7 +68,7 @@ public record ScenarioDescription(
     }
 
     /**
-     * Checks that the scenario supports the versions of a cluster.
+     * Checks that the scenario supports the versions of a cluster, and its ACLs.
      *
      * @throws EnvironmentUnusableException if it does not; the message contains the supported versions
      */
@@ -85,16 +87,37 @@ public record ScenarioDescription(
      */
     public void requireFit(Topology cluster) {
         requireVersions(cluster);
-        new ClusterRequest(topology, fresh, moreServers, Keep.NEVER).requireFit("scenario " + name, cluster);
+        new ClusterRequest(topology, fresh, moreServers, Keep.NEVER, ClusterRequest.needs(test))
+                .requireFit("scenario " + name, cluster);
+    }
+
+    /** What the nodes of a topology lack for the scenario, each such as {@code 3 Nomad clients}; empty if it runs on them. */
+    public List<String> lacks(Topology other) {
+        List<Needs> needs = ClusterRequest.needs(test);
+        if (needs.isEmpty()) {
+            return other.nodes().equals(topology.nodes()) ? List.of() : List.of("its own nodes (" + nodes() + ")");
+        }
+        return ClusterRequest.lacks(needs, other);
+    }
+
+    /** What they lack for one of its tests, besides. */
+    public List<String> lacks(Method method, Topology other) {
+        return ClusterRequest.lacks(ClusterRequest.needs(method), other);
+    }
+
+    private String nodes() {
+        return topology.nodes().stream()
+                .collect(Collectors.groupingBy(NodeSpec::rolesLabel, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(roles -> roles.getValue() + " " + roles.getKey())
+                .collect(Collectors.joining(", "));
     }
 
     /** The nodes and versions that the scenario needs, as text. */
     public String needs() {
-        String nodes = Arrays.stream(Role.values())
-                .filter(role -> !topology.nodes(role).isEmpty())
-                .map(role -> topology.nodes(role).size() + " " + role.label())
-                .collect(Collectors.joining(", "));
-        return nodes
+        return nodes()
+                + (topology.acl() ? "; ACLs" : "")
                 + (topology.allVersions().equals(List.of(Versions.DEFAULT))
                         ? ""
                         : " of Consul " + topology.versionsOf(Agent.CONSUL) + " and Nomad "

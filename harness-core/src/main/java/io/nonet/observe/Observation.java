@@ -80,7 +80,7 @@ public sealed interface Observation {
         /**
          * A node of the topology.
          *
-         * @param role the label of its role, such as {@code consul-server}
+         * @param role its role or roles, such as {@code consul-server} or {@code servers+client}
          */
         public record Node(String name, String role) {
             public Node {

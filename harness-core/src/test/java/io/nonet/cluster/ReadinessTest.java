@@ -51,7 +51,7 @@ class ReadinessTest {
         assertThat(registrationProblems(registration("ready", "ineligible")))
                 .singleElement()
                 .asString()
-                .contains("nomad node eligibility -self -enable");
+                .contains("nomad node eligibility -enable id");
         assertThat(registrationProblems(registration("ready", "eligible"), registration("ready", "eligible")))
                 .singleElement()
                 .asString()
@@ -60,7 +60,8 @@ class ReadinessTest {
 
     /** Leaves out the problems of drivers, which these registrations do not have. */
     private static List<String> registrationProblems(NodeStub... registered) {
-        return Readiness.registrationProblems(TOPOLOGY, TOPOLOGY.node("nomad-client-0"), List.of(registered)).stream()
+        return NomadControl.registrationProblems(TOPOLOGY, TOPOLOGY.node("nomad-client-0"), List.of(registered))
+                .stream()
                 .filter(problem -> !problem.contains(": driver "))
                 .toList();
     }

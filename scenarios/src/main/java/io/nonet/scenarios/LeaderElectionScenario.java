@@ -4,6 +4,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -21,8 +22,11 @@ import org.junit.jupiter.api.Test;
  * The leader is killed or frozen while clients write. The other servers elect a new leader in time, no acknowledged write is lost, and the
  * old leader returns as a follower with all data. A frozen leader still believes that it leads when it resumes. It may then acknowledge
  * writes that were sent to it during the fault, and these must not be lost either.
+ *
+ * <p>Nobody can replace a single server. It elects itself again once it runs, with all its data.
  */
 @NonetTest
+@Needs
 @Scenario(
         name = "leader-election",
         summary = "Servers replace a killed or frozen leader; acknowledged writes stay.",
@@ -34,6 +38,7 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
     @Test
     @DisplayName("Consul replaces a killed leader and loses no acknowledged write")
     @Tag("smoke")
+    @Needs(consul = true)
     public void consulElectsAnotherLeaderAndLosesNothing() {
         loseLeader(RaftStory.consul(cluster, story), Action.KILL);
     }
@@ -46,17 +51,45 @@ public record LeaderElectionScenario(Cluster cluster, Story story) implements Cl
 
     @Test
     @DisplayName("Consul replaces a frozen leader and loses no acknowledged write")
+    @Needs(consul = true, servers = 3)
     void consulsFrozenLeaderIsReplacedAndLosesNothing() {
         loseLeader(RaftStory.consul(cluster, story), Action.PAUSE);
     }
 
     @Test
     @DisplayName("Nomad replaces a frozen leader and loses no acknowledged write")
+    @Needs(servers = 3)
     void nomadsFrozenLeaderIsReplacedAndLosesNothing() {
         loseLeader(RaftStory.nomad(cluster, story), Action.PAUSE);
     }
 
+    private void loseOnlyServer(RaftStory raft) {
+        NodeSpec server = raft.leader();
+        long term = raft.recordLeader(server);
+        WriteTraffic before = raft.writeForAWhile("before the fault");
+        // Made now, as that needs an answer from the agent.
+        Map<String, Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
+        try (var injection = inject(
+                "kill the only server's agent",
+                new ProcessFault(server.name(), raft.system().service(), Action.KILL))) {
+            premise("it no longer answers", injection::awaitEffect);
+            raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
+            step("start it again", injection::heal);
+            step("wait until it answers", injection::awaitHealed);
+        }
+        long answering = now();
+        NodeSpec leader = raft.awaitAgreedLeader(raft.electionTime());
+        measure("election-time", since(answering), raft.electionTime());
+        raft.checkLaterTerm("it elected itself in a later term", leader, term);
+        raft.checkNoWriteLost(before, raft.writeForAWhile("after the election"));
+        awaitReady();
+    }
+
     private void loseLeader(RaftStory raft, Action action) {
+        if (raft.system().servers().size() == 1) {
+            loseOnlyServer(raft);
+            return;
+        }
         NodeSpec leader = raft.leader();
         long term = raft.recordLeader(leader);
         List<NodeSpec> others = without(leader, raft.system().servers());

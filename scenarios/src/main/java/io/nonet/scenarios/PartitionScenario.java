@@ -3,12 +3,15 @@ package io.nonet.scenarios;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,8 +19,11 @@ import org.junit.jupiter.api.Test;
 /**
  * One server is cut off from all other nodes. If it is the leader, the others replace it. If it is a follower, writes go on. An
  * isolated follower becomes a candidate again and again, so its return may cause an election, unless it holds pre-votes.
+ *
+ * <p>A single server is cut off from the clients on the host. It goes on leading, and loses nothing.
  */
 @NonetTest
+@Needs
 @Scenario(
         name = "partition",
         summary = "The majority works on without an isolated server and loses no write.",
@@ -25,12 +31,14 @@ import org.junit.jupiter.api.Test;
 public record PartitionScenario(Cluster cluster, Story story) implements ClusterStory {
     @Test
     @DisplayName("Consul replaces a leader whose packets are dropped")
+    @Needs(consul = true)
     public void consulsLeaderInABlackHole() {
         isolateLeader(RaftStory.consul(cluster, story), NetworkFault::drop);
     }
 
     @Test
     @DisplayName("Consul replaces a leader whose connections are refused")
+    @Needs(consul = true)
     void consulsLeaderRefused() {
         isolateLeader(RaftStory.consul(cluster, story), NetworkFault::refuse);
     }
@@ -49,17 +57,40 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
 
     @Test
     @DisplayName("Consul keeps working without an isolated follower")
+    @Needs(consul = true, servers = 3)
     void consulsFollowerInABlackHole() {
         isolateFollower(RaftStory.consul(cluster, story));
     }
 
     @Test
     @DisplayName("Nomad keeps working without an isolated follower")
+    @Needs(servers = 3)
     void nomadsFollowerInABlackHole() {
         isolateFollower(RaftStory.nomad(cluster, story));
     }
 
+    private void isolateOnlyServer(RaftStory raft, Function<Partition, NetworkFault> effect) {
+        NodeSpec server = raft.leader();
+        long term = raft.recordLeader(server);
+        WriteTraffic before = raft.writeForAWhile("before the fault");
+        // Made now, as that needs an answer from the agent.
+        Map<String, WriteTraffic.Writer> writers = raft.writers(List.of(server), RaftStory.CALL_TIMEOUT);
+        Partition fromHost = Partition.split(List.of(List.of(Link.HOST), List.of(server.name())));
+        try (var cut = inject("cut the only server off from its clients", effect.apply(fromHost))) {
+            premise("the fault took effect", cut::awaitEffect);
+            raft.checkNothingAcknowledged(List.of(server), new WriteTraffic(writers, 1, cluster.timeline()));
+            raft.healNetwork(cut);
+        }
+        raft.checkSameLeader(server, term, List.of(server));
+        raft.checkNoWriteLost(before, raft.writeForAWhile("after the fault"));
+        awaitReady();
+    }
+
     private void isolateLeader(RaftStory raft, Function<Partition, NetworkFault> effect) {
+        if (raft.system().servers().size() == 1) {
+            isolateOnlyServer(raft, effect);
+            return;
+        }
         raft.checkLeaderIsReplaced("cut the leader off from all other nodes", leader -> effect.apply(isolate(leader)));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(UpgradeVersions.class)
 @NonetTest(config = "/topologies/older.yaml", fresh = true)
+@Needs(servers = 3, usualClients = true, consul = true)
 @Scenario(
         name = "rolling-upgrade",
         summary = "Upgrading all agents one by one loses no write and fails no request.",

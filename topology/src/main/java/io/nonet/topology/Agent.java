@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Consul or Nomad, as a program that nodes run. */
 public enum Agent {
-    /** Runs on every node. */
+    /** Runs on every node, unless the cluster has no Consul. */
     CONSUL,
     /** Runs on Nomad servers and clients. */
     NOMAD;

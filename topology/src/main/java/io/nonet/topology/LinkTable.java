@@ -1,5 +1,7 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.Component.Peers;
+import io.nonet.topology.internal.Components;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,27 +54,14 @@ public final class LinkTable {
 
     private static List<ListenedLink> linksAt(NodeSpec from, Topology topology) {
         List<Link> links = new ArrayList<>();
-        addLinks(links, from, topology.consulServers(), Port.CONSUL_RPC);
-        addLinks(links, from, topology.nodes(), Port.CONSUL_SERF);
-        if (from.role().runsNomad()) {
-            addLinks(links, from, topology.nomadServers(), Port.NOMAD_RPC);
+        for (Peers peers : Components.collect(topology, from, component -> component.links(topology).stream())) {
+            peers.nodes().stream()
+                    .filter(to -> !to.equals(from))
+                    .forEach(to -> links.add(new Link(from.name(), to, peers.port())));
         }
-        if (from.role() == Role.NOMAD_SERVER) {
-            addLinks(links, from, topology.nomadServers(), Port.NOMAD_SERF);
-        }
-        if (from.role() == Role.NOMAD_CLIENT) {
-            addLinks(links, from, topology.nomadClients(), Port.NOMAD_HTTPS);
-        }
-        links.add(new Link(Link.HOST, from, Port.CONSUL_HTTPS));
-        if (from.role().runsNomad()) {
-            links.add(new Link(Link.HOST, from, Port.NOMAD_HTTPS));
-        }
+        Components.apis(topology, from).forEach(port -> links.add(new Link(Link.HOST, from, port)));
         return IntStream.range(0, links.size())
                 .mapToObj(i -> new ListenedLink(links.get(i), FIRST_LISTEN_PORT + i))
                 .toList();
-    }
-
-    private static void addLinks(List<Link> links, NodeSpec from, List<NodeSpec> peers, Port port) {
-        peers.stream().filter(to -> !to.equals(from)).forEach(to -> links.add(new Link(from.name(), to, port)));
     }
 }

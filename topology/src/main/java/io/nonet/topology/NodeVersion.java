@@ -15,8 +15,9 @@ public record NodeVersion(Agent agent, String where, String version) {
     }
 
     boolean appliesTo(NodeSpec node) {
-        return agent.runsOn(node.role())
-                && (where.equals(node.name()) || where.equals(node.role().label()));
+        return node.runs(agent)
+                && (where.equals(node.name())
+                        || node.roles().stream().anyMatch(role -> role.label().equals(where)));
     }
 
     /** Whether it is for a role. The role may have no nodes. */

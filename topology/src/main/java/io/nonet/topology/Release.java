@@ -53,6 +53,7 @@ public record Release(Agent agent, String version, Standing standing, String rem
     public static List<Release> of(Topology topology) {
         return topology.allVersions().stream()
                 .flatMap(versions -> of(versions).stream())
+                .filter(release -> topology.agents().contains(release.agent))
                 .distinct()
                 .toList();
     }

@@ -12,20 +12,22 @@ import java.util.regex.Pattern;
 
 /** Agent configuration keys that users may not set, because Nonet sets them itself or depends on their defaults. */
 final class ReservedKeys {
-    private static final String ADDRESSES = "no addresses or ports: Nonet sets them for its links, faults and checks";
-    private static final String CERTIFICATES = "no TLS settings: Nonet makes each node's certificate";
-    private static final String GOSSIP_KEY = "no gossip encryption settings: Nonet creates a key for each cluster";
-    private static final String JOINING = "no join settings: Nonet adds the cluster's servers";
-    private static final String FOLDERS = "no data directories: Nonet sets them and reads the agents' databases there";
-    private static final String LEAVING = "no leaving on shutdown: an agent that Nonet restarts must stay a member";
-    private static final String ACCESS = "no default ACL policy: Nonet's own requests have no token";
-    private static final String OWN_CONSUL =
-            "no Consul connection settings: Nonet connects Nomad to the Consul agent on the same node";
-    private static final String CATALOG = "no settings for Nomad's own services in Consul: Nonet looks them up there";
-    private static final String REQUESTS = "no restrictions on HTTP requests: they would block Nonet's own";
-    private static final String IDENTITY = "no node ID settings: each node needs its own ID";
-    private static final String DRIVERS = "drivers in the topology file instead";
-    private static final String SERVERS = "consul-servers and nomad-servers in the topology file instead";
+    private static final String REMOVE = ". Remove the key.";
+    private static final String ADDRESSES = "Nonet sets addresses and ports for its links, faults and checks" + REMOVE;
+    private static final String CERTIFICATES = "Nonet makes each node's certificate and TLS settings" + REMOVE;
+    private static final String GOSSIP_KEY = "Nonet creates a gossip key for each cluster" + REMOVE;
+    private static final String JOINING = "Nonet makes the agents join the cluster's servers" + REMOVE;
+    private static final String FOLDERS =
+            "Nonet sets the data directories and reads the agents' databases there" + REMOVE;
+    private static final String LEAVING = "an agent that Nonet restarts must stay a member" + REMOVE;
+    private static final String ACCESS =
+            "Nonet needs tokens for its own requests. Use --acl, or acl: true in the topology file.";
+    private static final String OWN_CONSUL = "Nonet connects Nomad to the Consul agent on the same node" + REMOVE;
+    private static final String CATALOG = "Nonet looks up Nomad's own services in Consul" + REMOVE;
+    private static final String REQUESTS = "it would block Nonet's own requests" + REMOVE;
+    private static final String IDENTITY = "each node needs its own ID" + REMOVE;
+    private static final String DRIVERS = inTopology("drivers");
+    private static final String SERVERS = inTopology("layout, groups, or consul-servers and nomad-servers");
 
     private static final Map<String, String> CONSUL = new LinkedHashMap<>();
     private static final Map<String, String> NOMAD = new LinkedHashMap<>();
@@ -39,7 +41,7 @@ final class ReservedKeys {
         reserve(CONSUL, CERTIFICATES, "verify_incoming", "verify_incoming_https", "verify_incoming_rpc");
         reserve(CONSUL, CERTIFICATES, "verify_outgoing", "verify_server_hostname", "server_name");
         reserve(CONSUL, CERTIFICATES, "tls_min_version", "tls_cipher_suites", "tls_prefer_server_cipher_suites");
-        reserve(CONSUL, "no domain: the servers' certificates are for Consul's default one", "domain");
+        reserve(CONSUL, "the servers' certificates are for Consul's default domain" + REMOVE, "domain");
         reserve(CONSUL, GOSSIP_KEY, "encrypt", "encrypt_verify_incoming", "encrypt_verify_outgoing");
         reserve(CONSUL, JOINING, "retry_join", "retry_interval", "retry_max", "start_join");
         reserve(CONSUL, JOINING, "retry_join_wan", "start_join_wan");
@@ -48,10 +50,10 @@ final class ReservedKeys {
         reserve(CONSUL, ACCESS, "acl.default_policy", "acl_default_policy");
         reserve(CONSUL, REQUESTS, "http_config.block_endpoints", "http_config.allow_write_http_from");
         reserve(CONSUL, IDENTITY, "node_id");
-        reserve(CONSUL, "node-names in the topology file instead", "node_name");
-        reserve(CONSUL, "datacenter in the topology file instead", "datacenter", "primary_datacenter");
+        reserve(CONSUL, inTopology("node-names"), "node_name");
+        reserve(CONSUL, inTopology("datacenter"), "datacenter", "primary_datacenter");
         reserve(CONSUL, SERVERS, "server", "bootstrap", "bootstrap_expect");
-        reserve(CONSUL, "raft-multiplier in the topology file instead", "performance.raft_multiplier");
+        reserve(CONSUL, inTopology("raft-multiplier"), "performance.raft_multiplier");
 
         reserve(NOMAD, ADDRESSES, "ports", "addresses", "advertise", "bind_addr", "client.reserved.reserved_ports");
         reserve(NOMAD, CERTIFICATES, "tls");
@@ -64,14 +66,14 @@ final class ReservedKeys {
         reserve(NOMAD, CATALOG, "consul.auto_advertise", "consul.server_service_name", "consul.client_service_name");
         reserve(NOMAD, FOLDERS, "data_dir", "server.data_dir", "client.state_dir", "client.alloc_dir");
         reserve(NOMAD, LEAVING, "leave_on_terminate", "leave_on_interrupt");
-        reserve(NOMAD, "no ACLs: Nonet's own requests have no token", "acl.enabled");
+        reserve(NOMAD, ACCESS, "acl.enabled");
         reserve(NOMAD, IDENTITY, "client.no_host_uuid");
-        reserve(NOMAD, "no cgroup parent: Nonet keeps the tasks' cgroups inside the node's", "client.cgroup_parent");
-        reserve(NOMAD, "node-names in the topology file instead", "name");
-        reserve(NOMAD, "datacenter in the topology file instead", "datacenter");
-        reserve(NOMAD, "region in the topology file instead", "region");
+        reserve(NOMAD, "Nonet keeps the tasks' cgroups inside the node's" + REMOVE, "client.cgroup_parent");
+        reserve(NOMAD, inTopology("node-names"), "name");
+        reserve(NOMAD, inTopology("datacenter"), "datacenter");
+        reserve(NOMAD, inTopology("region"), "region");
         reserve(NOMAD, SERVERS, "server.enabled", "server.bootstrap_expect", "client.enabled");
-        reserve(NOMAD, "raft-multiplier in the topology file instead", "server.raft_multiplier");
+        reserve(NOMAD, inTopology("raft-multiplier"), "server.raft_multiplier");
         reserve(NOMAD, DRIVERS, "client.options.driver.allowlist", "client.options.driver.whitelist");
     }
 
@@ -82,16 +84,22 @@ final class ReservedKeys {
         Map<String, String> reserved = agent == Agent.CONSUL ? CONSUL : NOMAD;
         new ConfigurationKeys(file, text).found.forEach((key, line) -> {
             // Agents ignore the case of keys.
-            String instead = reserved.get(key.toLowerCase(Locale.ROOT));
-            if (instead != null) {
-                throw new TopologyException(file + ":" + line, instead, key);
+            String reason = reserved.get(key.toLowerCase(Locale.ROOT));
+            if (reason != null) {
+                throw new TopologyException(file + ":" + line, "no such key, because " + reason, key)
+                        .saying(key + " cannot be set here, because " + reason);
             }
         });
     }
 
-    private static void reserve(Map<String, String> reserved, String instead, String... keys) {
+    private static String inTopology(String key) {
+        return "Nonet takes it from the topology. Use " + key + " in the topology file instead.";
+    }
+
+    /** @param reason follows the word "because", and ends with the remedy */
+    private static void reserve(Map<String, String> reserved, String reason, String... keys) {
         for (String key : keys) {
-            reserved.put(key, instead);
+            reserved.put(key, reason);
         }
     }
 

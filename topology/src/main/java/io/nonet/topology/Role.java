@@ -2,13 +2,13 @@ package io.nonet.topology;
 
 import java.util.Locale;
 
-/** Which agents a node runs, and in which mode. */
+/** What a node is for. A node has one role or several; in a cluster with Consul it runs a Consul agent with any. */
 public enum Role {
     /** Runs a Consul agent in server mode. */
     CONSUL_SERVER,
-    /** Runs a Nomad agent in server mode and a Consul agent in client mode. */
+    /** Runs a Nomad agent in server mode. */
     NOMAD_SERVER,
-    /** Runs tasks: a Nomad agent in client mode and a Consul agent in client mode. */
+    /** Runs tasks: a Nomad agent in client mode. */
     NOMAD_CLIENT;
 
     /** The role as it is written in files, labels and tags, such as {@code nomad-server}. */

@@ -3,7 +3,6 @@ package io.nonet.topology;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -21,15 +20,17 @@ import java.util.stream.Stream;
  * <p>Example: {@code Topology.builder().name("staging").nomadClients(5).build()}.
  *
  * @param name the cluster's name, by which commands and labels refer to it
- * @param datacenter of Consul and of Nomad
+ * @param datacenter of Consul, and of Nomad unless a node has its own
  * @param region of Nomad
  * @param subnet the network of the nodes; empty lets the provisioner choose a free one
  * @param nodes in the order in which they get their addresses
  * @param versions of the agents
  * @param raftMultiplier multiplies Raft's time-outs in Consul and Nomad: from 1 (fastest) to 10
- * @param drivers the task drivers of the Nomad clients
+ * @param drivers the task drivers of the Nomad clients, unless a node has its own
  * @param configuration your own configuration files for the agents, in the order in which they are read
  * @param nodeVersions different versions on some of the nodes; if several apply to a node, the last one wins
+ * @param acl whether Consul and Nomad deny everything that no token allows
+ * @param plainApi whether tasks can also call the agents in plain HTTP
  */
 public record Topology(
         String name,
@@ -41,7 +42,10 @@ public record Topology(
         int raftMultiplier,
         Set<Driver> drivers,
         List<ConfigurationFile> configuration,
-        List<NodeVersion> nodeVersions) {
+        List<NodeVersion> nodeVersions,
+        boolean acl,
+        boolean plainApi) {
+    static final int MOST_CLIENTS = 50;
     static final int LONGEST_LABEL = 63;
     static final int LONGEST_NAME = 40;
 
@@ -51,19 +55,16 @@ public record Topology(
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
 
     /**
-     * @throws TopologyException if a rule is broken: names are DNS labels; there are 1, 3 or 5 Consul servers, as many Nomad
-     *     servers, and 0 to 50 clients; node names differ; there is at least one driver; the subnet, if given, is large enough
-     *     and does not overlap the one that the clients' Docker engines use
+     * @throws TopologyException if a rule is broken: names are DNS labels; there are 1, 3 or 5 Nomad servers, and 0 to 50 clients; 1,
+     *     3 or 5 Consul servers and a Consul agent on every node, or none at all; node names differ; there is at least one driver; the
+     *     subnet, if given, is large enough and does not overlap the one that the clients' Docker engines use
      */
     public Topology {
         requireLabel("name", requireNonNull(name, "name"), LONGEST_NAME);
         requireLabel("datacenter", requireNonNull(datacenter, "datacenter"), LONGEST_LABEL);
         requireLabel("region", requireNonNull(region, "region"), LONGEST_LABEL);
         nodes = List.copyOf(nodes);
-        List<Role> roles = nodes.stream().map(NodeSpec::role).toList();
-        for (Role role : Role.values()) {
-            requireCount(role, Collections.frequency(roles, role));
-        }
+        requireServers(nodes);
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
         requireRaftMultiplier(raftMultiplier);
@@ -73,10 +74,40 @@ public record Topology(
         if (subnet.isPresent()) {
             Addresses.requireRoom(subnet.get(), nodes.size());
             requireNoOverlapWithEngines(subnet.get(), drivers);
+            for (NodeSpec node : nodes) {
+                requireNoOverlapWithEngines(subnet.get(), node.client().drivers());
+            }
         }
         configuration = List.copyOf(configuration);
         nodeVersions = List.copyOf(nodeVersions);
         requireExistingNodes(nodeVersions, nodes);
+    }
+
+    /** A topology without ACLs and without the plain API. */
+    public Topology(
+            String name,
+            String datacenter,
+            String region,
+            Optional<Subnet> subnet,
+            List<NodeSpec> nodes,
+            Versions versions,
+            int raftMultiplier,
+            Set<Driver> drivers,
+            List<ConfigurationFile> configuration,
+            List<NodeVersion> nodeVersions) {
+        this(
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                versions,
+                raftMultiplier,
+                drivers,
+                configuration,
+                nodeVersions,
+                false,
+                false);
     }
 
     /** A topology with the same versions on all nodes and no configuration files of your own. */
@@ -95,6 +126,11 @@ public record Topology(
     /** The default cluster, {@code nonet}: three Consul servers, three Nomad servers, three Nomad clients with all drivers. */
     public static Topology nineNodes() {
         return builder().build();
+    }
+
+    /** The default cluster with the nodes of a layout. */
+    public static Topology of(Layout layout) {
+        return builder().layout(layout).build();
     }
 
     /** A builder that starts from the values of {@link #nineNodes()}. */
@@ -143,12 +179,21 @@ public record Topology(
         }
         List<NodeVersion> shortened = new ArrayList<>(nodeVersions);
         shortened.removeIf(other -> other.agent() == agent);
+        Set<NodeSpec> covered = new HashSet<>();
         for (Role role : Role.values()) {
+            // A node with several roles needs one entry.
             List<NodeVersion> ofRole = nodes(role).stream()
+                    .filter(each -> agent.runsOn(role) && !covered.contains(each))
                     .map(each -> new NodeVersion(
                             agent, each.name(), changed.versions(each).of(agent)))
                     .toList();
-            boolean same = ofRole.stream().map(NodeVersion::version).distinct().count() == 1;
+            boolean same = !ofRole.isEmpty()
+                    && nodes(role).stream()
+                                    .map(each -> changed.versions(each).of(agent))
+                                    .distinct()
+                                    .count()
+                            == 1;
+            nodes(role).stream().filter(each -> agent.runsOn(role)).forEach(covered::add);
             Stream<NodeVersion> entries = same
                     ? Stream.of(
                             new NodeVersion(agent, role.label(), ofRole.get(0).version()))
@@ -165,7 +210,18 @@ public record Topology(
 
     private Topology with(String otherName, Versions other, List<NodeVersion> others) {
         return new Topology(
-                otherName, datacenter, region, subnet, nodes, other, raftMultiplier, drivers, configuration, others);
+                otherName,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                other,
+                raftMultiplier,
+                drivers,
+                configuration,
+                others,
+                acl,
+                plainApi);
     }
 
     /** The versions that a node runs. */
@@ -195,12 +251,57 @@ public record Topology(
 
     /** The versions as text, by the agent's {@linkplain Agent#label() label}, as run files record them. */
     public Map<String, String> versionsByAgent() {
-        return Arrays.stream(Agent.values()).collect(Collectors.toMap(Agent::label, this::versionsOf));
+        return agents().stream().collect(Collectors.toMap(Agent::label, this::versionsOf));
     }
 
-    /** The nodes of a role, in order; empty if there are none. */
+    /** Whether it has Consul. Every cluster has Nomad. */
+    public boolean hasConsul() {
+        return !consulServers().isEmpty();
+    }
+
+    /** Consul, if it has that, and Nomad. */
+    public List<Agent> agents() {
+        return hasConsul() ? List.of(Agent.values()) : List.of(Agent.NOMAD);
+    }
+
+    /** Nomad's datacenter of a node. */
+    public String datacenter(NodeSpec node) {
+        return node.client().datacenter().orElse(datacenter);
+    }
+
+    /** Nomad's datacenters that have nodes, in the order of the nodes. */
+    public List<String> datacenters() {
+        return nodes.stream().map(this::datacenter).distinct().toList();
+    }
+
+    /**
+     * The nodes of one of Nomad's datacenters. Nodes that are no clients are in the topology's.
+     *
+     * @throws TopologyException if it has none; the message lists the datacenters
+     */
+    public List<NodeSpec> nodesIn(String nomadDatacenter) {
+        if (!datacenters().contains(nomadDatacenter)) {
+            throw new TopologyException(
+                    "datacenter of cluster " + name,
+                    "one of " + String.join(", ", datacenters()),
+                    "\"" + nomadDatacenter + "\"");
+        }
+        return nodes.stream()
+                .filter(node -> datacenter(node).equals(nomadDatacenter))
+                .toList();
+    }
+
+    /** The task drivers of a node; none unless it is a Nomad client. */
+    public Set<Driver> drivers(NodeSpec node) {
+        if (!node.is(Role.NOMAD_CLIENT)) {
+            return Set.of();
+        }
+        return node.client().drivers().isEmpty() ? drivers : node.client().drivers();
+    }
+
+    /** The nodes that have a role, alone or among others, in order; empty if there are none. */
     public List<NodeSpec> nodes(Role role) {
-        return nodes.stream().filter(node -> node.role() == role).toList();
+        return nodes.stream().filter(node -> node.is(role)).toList();
     }
 
     public List<NodeSpec> consulServers() {
@@ -216,6 +317,11 @@ public record Topology(
         return nodes(Role.NOMAD_CLIENT);
     }
 
+    /** The nodes that run tasks of a driver. */
+    public List<NodeSpec> nomadClients(Driver driver) {
+        return nodes.stream().filter(node -> drivers(node).contains(driver)).toList();
+    }
+
     /** The nodes that run a Nomad agent in either mode. */
     public List<NodeSpec> nomadNodes() {
         return nodes(Agent.NOMAD);
@@ -223,13 +329,22 @@ public record Topology(
 
     /** The nodes that run an agent in either mode. */
     public List<NodeSpec> nodes(Agent agent) {
-        return nodes.stream().filter(node -> agent.runsOn(node.role())).toList();
+        return nodes.stream().filter(node -> node.runs(agent)).toList();
     }
 
     /** Your own configuration files that an agent reads on nodes of a role, in order; empty if there are none. */
     public List<ConfigurationFile> configuration(Agent agent, Role role) {
         return configuration.stream()
                 .filter(file -> file.agent() == agent && file.roles().contains(role))
+                .toList();
+    }
+
+    /** Your own configuration files that an agent reads on a node, in order: those for any of its roles. */
+    public List<ConfigurationFile> configurationOf(Agent agent, NodeSpec node) {
+        return configuration.stream()
+                .filter(file -> file.agent() == agent
+                        && node.runs(agent)
+                        && file.roles().stream().anyMatch(node::is))
                 .toList();
     }
 
@@ -257,12 +372,44 @@ public record Topology(
         }
     }
 
+    private static void requireServers(List<NodeSpec> nodes) {
+        boolean hasConsul = nodes.stream().anyMatch(node -> node.runs(Agent.CONSUL));
+        for (Role role : List.of(Role.NOMAD_SERVER, Role.CONSUL_SERVER, Role.NOMAD_CLIENT)) {
+            if (hasConsul || role != Role.CONSUL_SERVER) {
+                requireCount(
+                        role, (int) nodes.stream().filter(node -> node.is(role)).count());
+            }
+        }
+        for (NodeSpec node : nodes) {
+            if (hasConsul && !node.runs(Agent.CONSUL)) {
+                throw new TopologyException(
+                        "nodes", "a Consul agent on every node, or on none", "none on " + node.name());
+            }
+        }
+    }
+
     static void requireCount(Role role, int count) {
         if (role == Role.NOMAD_CLIENT) {
-            requireRange(role.label() + "s", count, 0, 50);
+            requireRange(role.label() + "s", count, 0, MOST_CLIENTS);
         } else if (!Set.of(1, 3, 5).contains(count)) {
-            throw new TopologyException(role.label() + "s", "1, 3 or 5", String.valueOf(count));
+            throw new TopologyException(role.label() + "s", "1, 3 or 5", String.valueOf(count))
+                    .saying(whyNot(role == Role.CONSUL_SERVER ? Agent.CONSUL : Agent.NOMAD, count));
         }
+    }
+
+    private static String whyNot(Agent agent, int servers) {
+        String remedy = " Give 1, 3 or 5 nodes the role " + agent.servers().label();
+        if (servers < 1) {
+            return agent == Agent.CONSUL
+                    ? "there is no Consul server, so the nodes' Consul agents would have nobody to join." + remedy
+                            + ", or write consul: false for Nomad without Consul."
+                    : "there is no Nomad server, so no client could register and no job could run." + remedy + ".";
+        }
+        return servers > 5
+                ? "Nonet launches at most 5 " + agent.title() + " servers, since more only slow Raft down." + remedy
+                        + "."
+                : "%d %s servers survive no more failures than %d, since a leader needs a majority.%s."
+                        .formatted(servers, agent.title(), servers - 1, remedy);
     }
 
     static void requireRaftMultiplier(int multiplier) {
@@ -284,7 +431,7 @@ public record Topology(
         }
     }
 
-    private static void requireRange(String rule, int value, int least, int most) {
+    static void requireRange(String rule, int value, int least, int most) {
         if (value < least || value > most) {
             throw new TopologyException(rule, "a number from " + least + " to " + most, String.valueOf(value));
         }
@@ -310,7 +457,8 @@ public record Topology(
                         "one");
             }
             if (!names.add(node.name())) {
-                throw new TopologyException("nodes", "a different name for each", "two named " + node.name());
+                throw new TopologyException("nodes", "a different name for each", "two named " + node.name())
+                        .saying("two nodes would be named " + node.name() + ". Give their group another name.");
             }
         }
     }

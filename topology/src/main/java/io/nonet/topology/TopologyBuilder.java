@@ -2,9 +2,11 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.topology.internal.Components;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Builds a {@link Topology}, starting from the default cluster of nine nodes.
@@ -22,9 +25,17 @@ import java.util.stream.IntStream;
  */
 public final class TopologyBuilder {
     private static final String NODE_NAMES = "node-names.";
+    private static final int USUAL_COUNT = 3;
 
     private final Map<Role, String> prefixes = new EnumMap<>(Role.class);
+    /** The nodes that have one role and no settings, for the roles whose number was stated. */
     private final Map<Role, List<String>> names = new EnumMap<>(Role.class);
+    /** All other nodes. */
+    private final List<NodeSpec> grouped = new ArrayList<>();
+
+    private boolean consul = true;
+    private boolean acl;
+    private boolean plainApi;
     private String name = "nonet";
     private String datacenter = "dc1";
     private String region = "global";
@@ -40,19 +51,24 @@ public final class TopologyBuilder {
     TopologyBuilder() {
         for (Role role : Role.values()) {
             prefixes.put(role, defaultPrefix(role));
-            count(role, 3);
         }
     }
 
     TopologyBuilder(Topology topology) {
         for (Role role : Role.values()) {
-            List<String> nodeNames =
-                    topology.nodes(role).stream().map(NodeSpec::name).toList();
+            List<String> nodeNames = topology.nodes(role).stream()
+                    .filter(TopologyBuilder::isPlain)
+                    .map(NodeSpec::name)
+                    .toList();
             names.put(role, nodeNames);
             prefixes.put(
                     role,
                     nodeNames.isEmpty() ? defaultPrefix(role) : nodeNames.get(0).replaceFirst("-[0-9]+$", ""));
         }
+        topology.nodes().stream().filter(node -> !isPlain(node)).forEach(grouped::add);
+        consul = topology.hasConsul();
+        acl = topology.acl();
+        plainApi = topology.plainApi();
         name = topology.name();
         datacenter = topology.datacenter();
         region = topology.region();
@@ -91,17 +107,59 @@ public final class TopologyBuilder {
         return this;
     }
 
-    /** The number of Consul servers: 1, 3 or 5. */
+    /** Replaces all nodes by those of a layout. Groups and numbers of nodes that are given later come on top, or replace those of nine. */
+    public TopologyBuilder layout(Layout value) {
+        names.clear();
+        grouped.clear();
+        if (value == Layout.NINE) {
+            return consulServers(USUAL_COUNT).nomadServers(USUAL_COUNT).nomadClients(USUAL_COUNT);
+        }
+        return group(NodeGroup.named("node")
+                .count(value == Layout.THREE ? USUAL_COUNT : 1)
+                .runs(Role.values()));
+    }
+
+    /** Adds a group of nodes. A cluster with groups does not get the default nine nodes, only those that are stated. */
+    public TopologyBuilder group(NodeGroup value) {
+        grouped.addAll(value.nodes());
+        return this;
+    }
+
+    /** Whether the cluster has Consul. Without it no node runs a Consul agent, and nodes that were only Consul servers are left out. */
+    public TopologyBuilder consul(boolean value) {
+        consul = value;
+        return this;
+    }
+
+    /** Whether Consul and Nomad deny everything that no token allows. The cluster's clients then use the operator's tokens. */
+    public TopologyBuilder acl(boolean value) {
+        acl = value;
+        return this;
+    }
+
+    /** Whether tasks can also call Consul on port 8500 and Nomad on port 4646 in plain HTTP. */
+    public TopologyBuilder plainApi(boolean value) {
+        plainApi = value;
+        return this;
+    }
+
+    /** Lets the provisioner choose a free network. */
+    public TopologyBuilder anySubnet() {
+        subnet = Optional.empty();
+        return this;
+    }
+
+    /** The number of nodes that are only Consul servers: 1, 3 or 5. */
     public TopologyBuilder consulServers(int count) {
         return count(Role.CONSUL_SERVER, count);
     }
 
-    /** The number of Nomad servers: 1, 3 or 5. */
+    /** The number of nodes that are only Nomad servers: 1, 3 or 5. */
     public TopologyBuilder nomadServers(int count) {
         return count(Role.NOMAD_SERVER, count);
     }
 
-    /** The number of Nomad clients: 0 to 50. */
+    /** The number of nodes that are only Nomad clients, outside of groups: 0 to 50. */
     public TopologyBuilder nomadClients(int count) {
         return count(Role.NOMAD_CLIENT, count);
     }
@@ -110,7 +168,8 @@ public final class TopologyBuilder {
     public TopologyBuilder namePrefix(Role role, String prefix) {
         Topology.requireLabel(NODE_NAMES + role.label(), prefix, Topology.LONGEST_NAME);
         prefixes.put(role, prefix);
-        return count(role, namesOf(role).size());
+        names.computeIfPresent(role, (unused, old) -> numbered(role, old.size()));
+        return this;
     }
 
     /** The versions of the agents on all nodes. */
@@ -159,26 +218,65 @@ public final class TopologyBuilder {
     /**
      * Builds the topology. The builder can be used again.
      *
-     * @throws TopologyException if two roles have nodes of the same name, or the subnet is too small
+     * @throws TopologyException if the number of servers is wrong, two nodes have the same name, or the subnet is too small
      */
     public Topology build() {
         requireDistinctPrefixes();
-        List<NodeSpec> nodes = new ArrayList<>();
-        names.forEach((role, nodeNames) -> nodeNames.forEach(node -> nodes.add(new NodeSpec(node, role))));
         Topology topology = new Topology(
-                name, datacenter, region, subnet, nodes, versions, raftMultiplier, drivers, files, nodeVersions);
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes(),
+                versions,
+                raftMultiplier,
+                drivers,
+                files,
+                nodeVersions,
+                acl,
+                plainApi);
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }
         return topology;
     }
 
+    /** Servers come first, so that they elect their leaders while the other machines are created. */
+    private List<NodeSpec> nodes() {
+        Stream<NodeSpec> plain =
+                Stream.of(Role.values()).flatMap(role -> namesOf(role).stream().map(node -> new NodeSpec(node, role)));
+        return Stream.concat(plain, grouped.stream())
+                .filter(node -> consul || node.runs(Agent.NOMAD))
+                .map(node -> new NodeSpec(
+                        node.name(), consul ? NodeSpec.withConsul(node.runs()) : withoutConsul(node), node.client()))
+                .sorted(Comparator.comparing((NodeSpec node) -> node.roles().get(0))
+                        .thenComparing(node -> !isPlain(node)))
+                .toList();
+    }
+
+    private static List<String> withoutConsul(NodeSpec node) {
+        return node.runs().stream()
+                .filter(name -> !name.equals(Role.CONSUL_SERVER.label()) && !name.equals(Components.CONSUL_CLIENT))
+                .toList();
+    }
+
+    private static boolean isPlain(NodeSpec node) {
+        return node.client().equals(ClientSettings.DEFAULT)
+                && node.runs().stream()
+                                .filter(name -> !name.equals(Components.CONSUL_CLIENT))
+                                .count()
+                        == 1;
+    }
+
     private TopologyBuilder count(Role role, int count) {
         Topology.requireCount(role, count);
-        String prefix = requireNonNull(prefixes.get(role));
-        names.put(
-                role, IntStream.range(0, count).mapToObj(i -> prefix + "-" + i).toList());
+        names.put(role, numbered(role, count));
         return this;
+    }
+
+    private List<String> numbered(Role role, int count) {
+        String prefix = requireNonNull(prefixes.get(role));
+        return IntStream.range(0, count).mapToObj(i -> prefix + "-" + i).toList();
     }
 
     /** If two roles clash, the exception names the later one, unless that has its default prefix: then it names the other. */
@@ -198,7 +296,7 @@ public final class TopologyBuilder {
     }
 
     private List<String> namesOf(Role role) {
-        return requireNonNull(names.get(role));
+        return names.getOrDefault(role, numbered(role, grouped.isEmpty() ? USUAL_COUNT : 0));
     }
 
     private static String defaultPrefix(Role role) {

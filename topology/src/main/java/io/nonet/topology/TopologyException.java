@@ -3,7 +3,7 @@ package io.nonet.topology;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A value of a topology is invalid. The message names the value, what was expected, and what was found. */
+/** A value of a topology is invalid. The message names its key, and says what is wrong with it. */
 public final class TopologyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -18,14 +18,33 @@ public final class TopologyException extends RuntimeException {
     private final String rule;
     private final String expected;
     private final String found;
+    /** Empty if the message is made of what was expected and found. */
+    private final String sentences;
 
     /** Describes an invalid value. Control characters are escaped, and long texts are cut. */
     public TopologyException(String rule, String expected, String found) {
-        super(printable(rule, LONGEST_RULE) + ": expected " + printable(expected, LONGEST_RULE) + ", found "
-                + printable(found, LONGEST_FOUND));
+        this(rule, expected, found, "");
+    }
+
+    private TopologyException(String rule, String expected, String found, String sentences) {
+        super(printable(rule, LONGEST_RULE) + ": "
+                + (sentences.isEmpty()
+                        ? "expected " + printable(expected, LONGEST_RULE) + ", found " + printable(found, LONGEST_FOUND)
+                        : printable(sentences, LONGEST_RULE)));
+        this.sentences = sentences;
         this.rule = printable(rule, LONGEST_RULE);
         this.expected = printable(expected, LONGEST_RULE);
         this.found = printable(found, LONGEST_FOUND);
+    }
+
+    /** The same error with a message that gives the reason and the remedy, after the key. */
+    public TopologyException saying(String reasonAndRemedy) {
+        return new TopologyException(rule, expected, found, reasonAndRemedy);
+    }
+
+    /** The same error about another key. */
+    public TopologyException about(String key) {
+        return new TopologyException(key, expected, found, sentences);
     }
 
     /** The key that is wrong, as in a topology file, such as {@code consul-servers}. */

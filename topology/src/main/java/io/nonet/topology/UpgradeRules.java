@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,7 +98,17 @@ public final class UpgradeRules {
 
     /** What may go wrong during the upgrade, in sentences. */
     public static List<String> warnings(Topology before, Topology after) {
-        return List.copyOf(violations(false, before, after));
+        List<String> warnings = new ArrayList<>(violations(false, before, after));
+        if (before.acl()
+                && before.hasConsul()
+                && Stream.of(VersionFacts.TEMPLATES_SEND_NO_TOKEN, VersionFacts.TEMPLATES_MAY_USE_TOKEN)
+                        .anyMatch(fact -> before.nomadClients().stream()
+                                .anyMatch(client -> !fact.holdsOn(before, client) && fact.holdsOn(after, client)))) {
+            warnings.add(
+                    "With ACLs, templates may no longer read from Consul after this upgrade: the new Nomad does not give them the client's"
+                            + " token, and an upgrade changes neither policies nor that setting.");
+        }
+        return List.copyOf(warnings);
     }
 
     /** A sentence for each pair of versions that breaks a rule: one that refuses the cluster, or one that only warns. */
@@ -123,7 +134,7 @@ public final class UpgradeRules {
 
     private static Stream<Installed> installed(Agent agent, Topology topology) {
         return topology.nodes(agent).stream()
-                .map(node -> new Installed(topology.versions(node).of(agent), node.role() == agent.servers()));
+                .map(node -> new Installed(topology.versions(node).of(agent), node.is(agent.servers())));
     }
 
     /** An older server closes the connection on a pre-vote, which counts as a refusal: {@code preElectSelf} of HashiCorp's Raft v1.7. */

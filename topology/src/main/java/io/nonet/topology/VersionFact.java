@@ -31,6 +31,10 @@ public record VersionFact(
         return topology.nodes(agent).stream().anyMatch(node -> holdsOn(topology, node));
     }
 
+    public boolean holdsOnAllServers(Topology topology) {
+        return topology.nodes(agent.servers()).stream().allMatch(server -> holdsOn(topology, server));
+    }
+
     /** The fact as a sentence about a version. */
     public String about(String version) {
         return agent.title() + " " + version + " " + behaviour + ".";

@@ -136,6 +136,24 @@ public final class VersionFacts {
             "does not evaluate system jobs, and some others, after a drain or the loss of a client",
             "v1.11.2:nomad/node_endpoint.go",
             "asks for the evaluations");
+    public static final VersionFact HOST_NETWORK_HIDES_DEFAULT = change(
+            NOMAD,
+            "< 1.4.13 or >= 1.5, < 1.5.9 or 1.6.0 or 1.6.1",
+            "offers no ordinary ports on an address that is in a host network",
+            "v1.6.2:client/fingerprint/network.go",
+            "adds a host network `default` to a group's `host-networks`");
+    public static final VersionFact TEMPLATES_SEND_NO_TOKEN = change(
+            NOMAD,
+            ">= 1.10, < 2.0.4",
+            "no longer lets templates use the client's Consul token",
+            "v1.10.0:client/allocrunner/taskrunner/template/template.go",
+            "with ACLs, lets requests without a token read keys on clients");
+    public static final VersionFact TEMPLATES_MAY_USE_TOKEN = change(
+            NOMAD,
+            ">= 2.0.4",
+            "lets templates use the client's Consul token only on request",
+            "v2.0.4:client/allocrunner/taskrunner/template_hook.go",
+            "with ACLs, sets `use_client_consul_token`");
     public static final VersionFact GUARDS_HOST_NAMESPACES = change(
             NOMAD,
             ">= 2.0.4",
@@ -179,6 +197,7 @@ public final class VersionFacts {
                     "does not support Nomad variables, which Nonet resets between tests",
                     "v1.4.0:CHANGELOG.md"),
             LOSES_DEVICES,
+            HOST_NETWORK_HIDES_DEFAULT,
             change(
                     NOMAD,
                     ">= 1.4.14, < 1.5 or >= 1.5.10, < 1.6 or >= 1.6.3",
@@ -239,6 +258,7 @@ public final class VersionFacts {
                     "v1.9.7:CHANGELOG.md",
                     ""),
             IGNORES_OLD_DISCONNECT,
+            TEMPLATES_SEND_NO_TOKEN,
             DYNAMIC_HOST_VOLUMES,
             DROPS_DRAINED_BATCH_WORK,
             SYSTEM_DEPLOYMENTS,
@@ -251,6 +271,7 @@ public final class VersionFacts {
             STOPS_ONE_GROUP,
             SYSTEM_DEPLOYMENTS_HANG,
             SKIPS_EVALUATIONS,
+            TEMPLATES_MAY_USE_TOKEN,
             GUARDS_HOST_NAMESPACES,
             change(
                     NOMAD,

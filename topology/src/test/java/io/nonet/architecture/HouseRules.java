@@ -26,8 +26,13 @@ import org.jspecify.annotations.NullMarked;
 /** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
 public final class HouseRules {
     @ArchTest
-    public static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.nonet.(**)").should().beFreeOfCycles();
+    public static final ArchRule packagesHaveNoCycles = slices().matching("io.nonet.(**)")
+            .should()
+            .beFreeOfCycles()
+            // The components are part of a topology. They have their own package only because they are not promised.
+            .ignoreDependency(
+                    JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
+                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal"));
 
     @ArchTest
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));

@@ -37,9 +37,9 @@ class ArchitectureTest {
             .resideInAPackage("org.snakeyaml..");
 
     @ArchTest
-    static final ArchRule onlyConfigUsesJson = noClasses()
+    static final ArchRule onlyConfigurationsUseJson = noClasses()
             .that()
-            .resideOutsideOfPackage("..config..")
+            .resideOutsideOfPackages("..config..", "..internal..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml..");

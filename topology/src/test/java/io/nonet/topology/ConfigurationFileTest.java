@@ -62,8 +62,7 @@ class ConfigurationFileTest {
     void refusesReservedKeysWithTheirLine(Agent agent, String escaped, int line, String key) {
         assertThatThrownBy(() -> ConfigurationFile.of(agent, "x.hcl", unescaped(escaped)))
                 .isInstanceOf(TopologyException.class)
-                .hasMessageStartingWith("x.hcl:" + line + ": expected ")
-                .hasMessageEndingWith(", found " + key);
+                .hasMessageStartingWith("x.hcl:" + line + ": " + key + " ");
     }
 
     @ParameterizedTest
@@ -140,7 +139,7 @@ class ConfigurationFileTest {
                     .isEqualTo("x.hcl");
             assertThatThrownBy(() -> ConfigurationFile.of(Agent.CONSUL, "x.hcl", before + "tls {}"))
                     .as(before)
-                    .hasMessageEndingWith("found tls");
+                    .hasMessageContaining(": tls ");
         }
     }
 

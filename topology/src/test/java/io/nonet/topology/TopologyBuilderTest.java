@@ -184,7 +184,7 @@ class TopologyBuilderTest {
 
     private static void assertRefused(Runnable call, String rule, String expected, String found) {
         assertThatThrownBy(call::run)
-                .hasMessage(rule + ": expected " + expected + ", found " + found)
+                .hasMessageStartingWith(rule + ": ")
                 .asInstanceOf(InstanceOfAssertFactories.type(TopologyException.class))
                 .satisfies(e -> {
                     assertThat(e.rule()).isEqualTo(rule);

@@ -80,7 +80,7 @@ class TopologyTest {
 
         assertThatThrownBy(() -> withNodes(nodes))
                 .isInstanceOf(TopologyException.class)
-                .hasMessage("nodes: expected a different name for each, found two named a");
+                .hasMessageContainingAll("nodes: ", "named a");
     }
 
     @Test
@@ -98,7 +98,7 @@ class TopologyTest {
 
         assertThatThrownBy(() -> withNodes(nodes))
                 .isInstanceOf(TopologyException.class)
-                .hasMessage("nomad-servers: expected 1, 3 or 5, found 0");
+                .hasMessageContainingAll("nomad-servers: ", "no Nomad server");
     }
 
     @Test

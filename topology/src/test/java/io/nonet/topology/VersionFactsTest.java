@@ -38,6 +38,9 @@ class VersionFactsTest {
             STOPS_ONE_GROUP           | 1.11.0 1.11.0-own.1 | 1.10.5 1.11.1
             SYSTEM_DEPLOYMENTS_HANG   | 1.11.0 1.11.2       | 1.10.5 1.11.3
             SKIPS_EVALUATIONS         | 1.11.2              | 1.11.1 1.11.3 1.11.20
+            HOST_NETWORK_HIDES_DEFAULT | 1.4.3 1.5.6 1.6.1  | 1.4.13 1.5.9 1.6.2
+            TEMPLATES_SEND_NO_TOKEN   | 1.10.0 2.0.3        | 1.9.7 2.0.4
+            TEMPLATES_MAY_USE_TOKEN   | 2.0.4               | 2.0.3
             GUARDS_HOST_NAMESPACES    | 2.0.4               | 2.0.3
             """)
     void holdsOnOneSideOfItsBoundary(String name, String with, String without) throws ReflectiveOperationException {

@@ -85,9 +85,9 @@ public record LinkFault(Partition partition, Scope scope, Effect effect) {
     Stream<Link> gossipLinks(Topology topology) {
         return partition.waysBetweenNodes().stream().flatMap(way -> {
             NodeSpec to = topology.node(way.to());
-            boolean nomad = topology.node(way.from()).role() == Role.NOMAD_SERVER && to.role() == Role.NOMAD_SERVER;
+            boolean nomad = topology.node(way.from()).is(Role.NOMAD_SERVER) && to.is(Role.NOMAD_SERVER);
             return Stream.of(Port.CONSUL_SERF, Port.NOMAD_SERF)
-                    .filter(port -> (port == Port.CONSUL_SERF || nomad) && scope.includes(port))
+                    .filter(port -> (port == Port.CONSUL_SERF ? topology.hasConsul() : nomad) && scope.includes(port))
                     .map(port -> new Link(way.from(), to, port));
         });
     }

@@ -2,7 +2,10 @@ package io.nonet.chaos.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.SeededRandom;
+import io.nonet.chaos.link.LinkProof;
 import io.nonet.chaos.schedule.Schedule.Entry;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -83,10 +86,16 @@ public record ScheduleGenerator(Topology topology, Duration total, Weights weigh
             Duration duration = Duration.ofMillis(random.between(LEAST_DURATION, MOST_DURATION));
             Duration lasts = duration.compareTo(left) < 0 ? duration : left;
             Entry entry = new Entry(at, lasts, weights.draw(random).draw(random, topology));
-            if (overlaps.problem(entries, entry).isEmpty()) {
+            if (hasEffect(entry.fault()) && overlaps.problem(entries, entry).isEmpty()) {
                 return Optional.of(entry);
             }
         }
         return Optional.empty();
+    }
+
+    /** Without Consul, many pairs of nodes have no link, or none for datagrams. */
+    private boolean hasEffect(Fault fault) {
+        return !(fault instanceof NetworkFault network)
+                || LinkProof.unseen(topology, network.links()).isEmpty();
     }
 }

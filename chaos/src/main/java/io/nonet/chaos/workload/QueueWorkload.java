@@ -10,6 +10,7 @@ import io.nonet.client.consul.KeyValue;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.internal.TaskTokens;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,18 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
                 new QueueWorkload(context, prefix.replace("/", "-") + "units", prefix + "units", prefix + "marks/");
         JobSpec spec = context.cluster().nomad().jobs().parse(hcl(), false).with(json -> json.put("ID", queue.job)
                 .put("Name", queue.job));
-        context.cluster().nomad().jobs().run(spec);
+
+        JobSpec placeable = spec.with(
+                json -> context.cluster().topology().datacenters().forEach(json.putArray("Datacenters")::add));
+        context.cluster()
+                .nomad()
+                .jobs()
+                .run(TaskTokens.writing(
+                        prefix,
+                        placeable,
+                        context.cluster().topology(),
+                        context.cluster().consul(),
+                        context.cluster().timeline()));
         List<Runnable> clients = context.cluster().topology().nomadServers().stream()
                 .map(queue::dispatcher)
                 .toList();

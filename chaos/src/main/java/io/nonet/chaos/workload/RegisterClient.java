@@ -49,7 +49,7 @@ final class RegisterClient implements Runnable {
             clients.add(ofConsul(context, agent, "register", false, Consistency.values()));
         }
         // Clients of their own, because the others may be waiting for a leader, which stale reads do not need.
-        for (NodeSpec server : context.cluster().topology().consulServers()) {
+        for (NodeSpec server : context.cluster().consulSystem().servers()) {
             clients.add(ofConsul(context, server, "stale reader", true, Consistency.STALE));
         }
         return WorkloadClients.start(clients);

@@ -4,6 +4,7 @@ import io.nonet.chaos.workload.Registers.ConsulRegisters;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -30,16 +31,19 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
 
     /** All Consul servers, because any of them may be cut off, and some agents in client mode. */
     List<NodeSpec> consulAgents() {
-        return Stream.concat(cluster.topology().consulServers().stream(), agentsInClientMode().stream())
+        return Stream.concat(cluster.consulSystem().servers().stream(), agentsInClientMode().stream())
+                .distinct()
                 .toList();
     }
 
-    /** Some of Consul's agents in client mode. */
+    /** Some of Consul's agents in client mode; its servers if it has no others. */
     List<NodeSpec> agentsInClientMode() {
-        return cluster.topology().nodes().stream()
-                .filter(node -> node.role() != Role.CONSUL_SERVER)
+        AgentSystem consul = cluster.consulSystem();
+        List<NodeSpec> others = consul.agents().stream()
+                .filter(node -> !node.is(Role.CONSUL_SERVER))
                 .limit(CLIENTS_IN_CLIENT_MODE)
                 .toList();
+        return others.isEmpty() ? consul.servers() : others;
     }
 
     ConsulClient consul(NodeSpec agent) {

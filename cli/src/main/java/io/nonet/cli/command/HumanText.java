@@ -1,10 +1,8 @@
 package io.nonet.cli.command;
 
-import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -44,7 +42,7 @@ public final class HumanText {
 
     /** Such as {@code Consul 1.14.3 and Nomad 1.4.3, nomad-server=1.6.1}. */
     public static String versions(Topology topology) {
-        return Arrays.stream(Agent.values())
+        return topology.agents().stream()
                 .map(agent -> agent.title() + " " + topology.versionsOf(agent))
                 .collect(Collectors.joining(" and "));
     }

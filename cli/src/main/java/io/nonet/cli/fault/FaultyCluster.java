@@ -11,6 +11,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
+import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -19,13 +20,14 @@ import io.nonet.observe.Observation.LogLine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -40,7 +42,10 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** A command that injects one fault. */
+    /** Begins a word that stands for all nodes of one of Nomad's datacenters. */
+    static final String DATACENTER = "datacenter:";
+
+    /** A command that injects a fault. */
     abstract static class FaultCommand extends ClusterCommand {
         @Option(
                 names = "--for",
@@ -53,12 +58,12 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         @Override
         public Integer call() {
             FaultyCluster cluster = find(context, name());
-            cluster.inject(fault(cluster), time);
+            cluster.inject(faults(cluster), time);
             return ExitCode.OK;
         }
 
-        /** The fault that the command line describes. */
-        abstract Fault fault(FaultyCluster cluster);
+        /** The faults that the command line describes; several if it has one for each node of a datacenter. */
+        abstract List<Fault> faults(FaultyCluster cluster);
     }
 
     /**
@@ -105,6 +110,25 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         };
     }
 
+    /**
+     * The nodes that the user means: one {@link #node}, or all of {@code datacenter:NAME}. Consul's leader counts as a Consul server alone,
+     * so that a fault hits that agent by default even if the node also runs Nomad.
+     */
+    List<NodeSpec> nodes(String word) {
+        if (word.startsWith(DATACENTER)) {
+            return cluster.topology().nodesIn(word.substring(DATACENTER.length()));
+        }
+        NodeSpec node = node(word);
+        return List.of(word.equals("leader:consul") ? new NodeSpec(node.name(), Role.CONSUL_SERVER) : node);
+    }
+
+    /** The names of these {@link #nodes}, or {@code host}. */
+    List<String> nodeNames(String word) {
+        return word.equals(Link.HOST)
+                ? List.of(word)
+                : nodes(word).stream().map(NodeSpec::name).toList();
+    }
+
     /** The name of the {@linkplain #node node} that the user means, or {@code host} for clients on this computer. */
     String nodeName(String word) {
         return word.equals(Link.HOST) ? word : node(word).name();
@@ -114,33 +138,36 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
      * Injects a fault and proves its effect. Without a time the fault stays. Otherwise heals it after this time or on an interrupt, and
      * waits until the cluster is ready again, unless other faults are active.
      */
-    void inject(Fault fault, @Nullable Duration time) {
+    void inject(List<Fault> faults, @Nullable Duration time) {
+        // Before the first, so that a wrong one leaves none behind.
+        faults.forEach(fault -> fault.check(cluster.topology()));
         if (time != null) {
-            injectFor(time, fault);
+            injectFor(time, faults);
             return;
         }
-        Injection injection = chaos.inject(fault);
-        try {
-            confirm(injection);
-        } finally {
-            say("Heal it: ./nonet heal " + injection.id() + ClusterCommand.nameOption(cluster.name()));
+        for (Fault fault : faults) {
+            Injection injection = chaos.inject(fault);
+            try {
+                confirm(injection);
+            } finally {
+                say("Heal it: ./nonet heal " + injection.id() + ClusterCommand.nameOption(cluster.name()));
+            }
         }
     }
 
-    private void injectFor(Duration time, Fault fault) {
+    private void injectFor(Duration time, List<Fault> faults) {
         Map<String, URI> addresses = addresses();
         Map<Agent, String> leaders = leaders();
-        AtomicReference<@Nullable Injection> injected = new AtomicReference<>();
+        List<Injection> injected = new CopyOnWriteArrayList<>();
         try (InterruptHandler handler = healOnInterrupt(injected)) {
-            Injection injection = injectInStep(fault, injected, handler);
             Runnable heal = () -> {
                 handler.blockIfEnding();
-                requireStillRunning(injection);
-                heal(injection);
+                injected.forEach(this::requireStillRunning);
+                injected.forEach(this::heal);
                 sayRestarted(addresses);
             };
             try {
-                confirm(injection);
+                faults.forEach(fault -> confirm(injectInStep(fault, injected, handler)));
                 reportLeaders(leaders, time);
             } catch (RuntimeException | Error e) {
                 try {
@@ -152,7 +179,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
                 throw e;
             }
             heal.run();
-            awaitReady(injection.id() + "  ");
+            awaitReady(injected.get(injected.size() - 1).id() + "  ");
         }
     }
 
@@ -174,7 +201,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     void injectRestart(Fault fault) {
         Map<String, URI> addresses = addresses();
         String target = String.join(", ", fault.targets());
-        AtomicReference<@Nullable Injection> injected = new AtomicReference<>();
+        List<Injection> injected = new CopyOnWriteArrayList<>();
         try (InterruptHandler handler = healOnInterrupt(injected);
                 Injection injection = injectInStep(fault, injected, handler)) {
             String proof = injection.awaitEffect();
@@ -187,30 +214,27 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     }
 
     /** Injects a fault in one step, so that {@link #healOnInterrupt} finds it in {@code injected}. */
-    private Injection injectInStep(
-            Fault fault, AtomicReference<@Nullable Injection> injected, InterruptHandler handler) {
+    private Injection injectInStep(Fault fault, List<Injection> injected, InterruptHandler handler) {
         return handler.step(() -> {
             Injection injection = chaos.inject(fault);
-            injected.set(injection);
+            injected.add(injection);
             return injection;
         });
     }
 
     /** Heals the injected fault if this process is told to end: otherwise it would stay, and the user might not know. */
-    private InterruptHandler healOnInterrupt(AtomicReference<@Nullable Injection> injected) {
+    private InterruptHandler healOnInterrupt(List<Injection> injected) {
         return new InterruptHandler(handler -> {
             handler.awaitStep();
-            Injection injection = injected.get();
-            if (injection == null || !injection.isActive()) {
-                return;
-            }
-            say("nonet: interrupted; healing " + injection.id() + " ...");
-            try {
-                injection.heal();
-                say("nonet: " + injection.id() + " is healed: " + injection.awaitHealed());
-            } catch (RuntimeException e) {
-                say("nonet: cannot confirm that it is healed: " + e.getMessage());
-            }
+            injected.stream().filter(Injection::isActive).forEach(injection -> {
+                say("nonet: interrupted; healing " + injection.id() + " ...");
+                try {
+                    injection.heal();
+                    say("nonet: " + injection.id() + " is healed: " + injection.awaitHealed());
+                } catch (RuntimeException e) {
+                    say("nonet: cannot confirm that it is healed: " + e.getMessage());
+                }
+            });
         });
     }
 
@@ -274,6 +298,17 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         print("healed: " + HumanText.count(healed.faults(), "fault"));
         healed.leftovers().forEach(found -> print("also restored: " + found));
         sayRestarted(addresses);
+        if (cluster.topology().acl() && cluster.topology().hasConsul()) {
+            restoreTokens();
+        }
+    }
+
+    private void restoreTokens() {
+        try {
+            cluster.consulSystem().restoreTokens();
+        } catch (ClientException e) {
+            say("Cannot check yet whether the agents' tokens exist: " + e.getMessage());
+        }
     }
 
     /**
@@ -297,10 +332,12 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
                 + HumanText.seconds(cluster.timeline().since(start)));
     }
 
-    /** The local address of each node's Consul agent. Its port changes when the machine is started again. */
+    /** The local address of an agent of each node. Its port changes when the machine is started again. */
     private Map<String, URI> addresses() {
         Map<String, URI> addresses = new LinkedHashMap<>();
-        cluster.machines().forEach(machine -> addresses.put(machine.node().name(), machine.consul()));
+        cluster.machines()
+                .forEach(machine ->
+                        addresses.put(machine.node().name(), machine.nomad().orElseGet(machine::consul)));
         return addresses;
     }
 

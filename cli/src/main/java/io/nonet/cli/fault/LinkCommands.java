@@ -34,7 +34,7 @@ public final class LinkCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NODE",
-                description = "The first node: its name, leader:consul, leader:nomad or host.")
+                description = "The first node: its name, leader:consul, leader:nomad, datacenter:NAME or host.")
         private String one = "";
 
         @ArgGroup(multiplicity = "1")
@@ -136,9 +136,9 @@ public final class LinkCommands {
         }
 
         @Override
-        Fault fault(FaultyCluster cluster) {
+        List<Fault> faults(FaultyCluster cluster) {
             Scope scope = new Scope(Scope.Protocols.valueOf(protocol.name()), services);
-            return NetworkFault.of(between(cluster, one), scope, how.effect());
+            return List.of(NetworkFault.of(between(cluster, one), scope, how.effect()));
         }
     }
 
@@ -152,16 +152,16 @@ public final class LinkCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NODE",
-                description = "The first node: its name, leader:consul or leader:nomad.")
+                description = "The first node: its name, leader:consul, leader:nomad or datacenter:NAME.")
         private String one = "";
 
         @Option(names = "--percent", paramLabel = "N", required = true, description = "The percentage to drop.")
         private int percent;
 
         @Override
-        Fault fault(FaultyCluster cluster) {
+        List<Fault> faults(FaultyCluster cluster) {
             Scope scope = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
-            return NetworkFault.of(between(cluster, one), scope, new Effect.Loss(percent));
+            return List.of(NetworkFault.of(between(cluster, one), scope, new Effect.Loss(percent)));
         }
     }
 
@@ -174,8 +174,8 @@ public final class LinkCommands {
         private boolean oneWay;
 
         final Partition between(FaultyCluster cluster, String one) {
-            List<String> from = List.of(cluster.nodeName(one));
-            List<String> to = List.of(cluster.nodeName(other));
+            List<String> from = cluster.nodeNames(one);
+            List<String> to = cluster.nodeNames(other);
             return oneWay ? Partition.oneWay(from, to) : Partition.split(List.of(from, to));
         }
     }

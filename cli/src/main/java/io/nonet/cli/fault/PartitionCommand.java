@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             "Cuts the connections between agents on different sides, open ones too, and verifies that"
                     + " they are cut.",
             "NODE is a node's name, leader:consul or leader:nomad for the current leader, or host for"
-                    + " clients on this host: your own, and nonet's commands too.",
+                    + " clients on this host: your own, and nonet's commands too. datacenter:NAME stands for all nodes of one of Nomad's datacenters.",
             "Not cut: traffic between tasks, and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."
         },
@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet partition consul-0 / consul-1,consul-2",
             "  ./nonet partition --isolate leader:consul --mode refuse --for 30s",
             "  ./nonet partition --one-way nomad-client-0 / nomad-server-0,nomad-server-1,nomad-server-2",
+            "  ./nonet partition --isolate datacenter:east",
             "  ./nonet partition --halves --protocol udp",
             "  ./nonet partition --ring --among nomad-server-0,nomad-server-1,nomad-server-2",
             "  ./nonet partition --majority --among consul-2,consul-0,consul-1",
@@ -110,9 +111,9 @@ public final class PartitionCommand extends FaultCommand {
     }
 
     @Override
-    Fault fault(FaultyCluster cluster) {
+    List<Fault> faults(FaultyCluster cluster) {
         Effect effect = mode == Mode.DROP ? new Effect.Drop() : new Effect.Refuse();
-        return NetworkFault.of(partition(cluster), new Scope(protocols, services), effect);
+        return List.of(NetworkFault.of(partition(cluster), new Scope(protocols, services), effect));
     }
 
     private Partition partition(FaultyCluster cluster) {
@@ -136,6 +137,10 @@ public final class PartitionCommand extends FaultCommand {
         if (Link.HOST.equals(isolate)) {
             return Partition.split(List.of(List.of(Link.HOST), allNodes(cluster)));
         }
+        if (isolate != null && isolate.startsWith(FaultyCluster.DATACENTER)) {
+            return Partition.isolateDatacenter(
+                    cluster.cluster().topology(), isolate.substring(FaultyCluster.DATACENTER.length()));
+        }
         if (isolate != null) {
             return Partition.isolate(cluster.cluster().topology(), cluster.nodeName(isolate));
         }
@@ -157,7 +162,9 @@ public final class PartitionCommand extends FaultCommand {
     private Partition shape(FaultyCluster cluster) {
         List<String> nodes = among.isEmpty()
                 ? allNodes(cluster)
-                : among.stream().map(cluster::nodeName).toList();
+                : among.stream()
+                        .flatMap(word -> cluster.nodeNames(word).stream())
+                        .toList();
         if (bridge != null) {
             return Partition.bridge(nodes, cluster.nodeName(bridge));
         }
@@ -179,7 +186,7 @@ public final class PartitionCommand extends FaultCommand {
                 sides.add(new ArrayList<>());
             } else {
                 for (String node : word.split(",", -1)) {
-                    sides.get(sides.size() - 1).add(cluster.nodeName(node));
+                    sides.get(sides.size() - 1).addAll(cluster.nodeNames(node));
                 }
             }
         }

@@ -27,8 +27,9 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that affect one service of a node, such as {@code nonet kill} and {@code nonet pause}. */
 public final class ServiceCommands {
-    private static final String NODE = "A node's name, leader:consul or leader:nomad.";
-    private static final String USUAL = " Default: nomad where it runs, else consul.";
+    private static final String NODE =
+            "A node's name, leader:consul, leader:nomad, or datacenter:NAME for each of its nodes.";
+    private static final String USUAL = " Default: consul for leader:consul and where Nomad does not run, else nomad.";
     private static final String CAN_PAUSE = "consul, nomad or dockerd";
     private static final String OR_MACHINE = "consul, nomad, dockerd, or machine for the whole node." + USUAL;
 
@@ -40,8 +41,8 @@ public final class ServiceCommands {
         private String node = "";
 
         @Override
-        final Fault fault(FaultyCluster cluster) {
-            return fault(cluster.node(node));
+        final List<Fault> faults(FaultyCluster cluster) {
+            return cluster.nodes(node).stream().map(this::fault).toList();
         }
 
         abstract Fault fault(NodeSpec target);
@@ -87,7 +88,11 @@ public final class ServiceCommands {
         @Override
         public Integer call() {
             FaultyCluster cluster = FaultyCluster.find(context, name());
-            cluster.injectRestart(serviceOrMachine(cluster.node(node), service, Action.RESTART));
+            List<Fault> restarts = cluster.nodes(node).stream()
+                    .map(target -> serviceOrMachine(target, service, Action.RESTART))
+                    .toList();
+            restarts.forEach(restart -> restart.check(cluster.cluster().topology()));
+            restarts.forEach(cluster::injectRestart);
             return ExitCode.OK;
         }
     }
@@ -117,7 +122,7 @@ public final class ServiceCommands {
             description = "Ends every pause of a node's service, and verifies that it answers again.",
             footer = {"  ./nonet resume nomad-client-0"})
     public static final class Resume extends ClusterCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
+        @Parameters(index = "0", paramLabel = "NODE", description = NODE)
         private String node = "";
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = CAN_PAUSE + "." + USUAL)
@@ -126,10 +131,14 @@ public final class ServiceCommands {
         @Override
         public Integer call() {
             FaultyCluster cluster = FaultyCluster.find(context, name());
-            NodeSpec target = cluster.node(node);
+            cluster.nodes(node).forEach(target -> resume(cluster, target));
+            return ExitCode.OK;
+        }
+
+        private void resume(FaultyCluster cluster, NodeSpec target) {
             ProcessFault pause = pause(target, service);
             String label = pause.service().label();
-            List<String> own = Service.of(cluster.cluster().topology(), target).stream()
+            List<String> own = Service.of(cluster.cluster().topology(), cluster.node(target.name())).stream()
                     .filter(one -> one != Service.LINK)
                     .map(Service::label)
                     .toList();
@@ -156,7 +165,6 @@ public final class ServiceCommands {
             } else {
                 terminal.say(target.name() + "/" + label + " is not paused; nothing to resume.");
             }
-            return ExitCode.OK;
         }
     }
 

@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.TimedObservation;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
@@ -89,7 +90,8 @@ final class LaunchProgress {
         }
         for (NodeSpec node : topology.nodes()) {
             String name = node.name() + " ".repeat(width - node.name().length());
-            text.append("  " + name + "  " + state(node, MACHINE) + "  " + state(node, "consul")
+            text.append("  " + name + "  " + state(node, MACHINE)
+                    + (node.runs(Agent.CONSUL) ? "  " + state(node, "consul") : "")
                     + (node.role().runsNomad() ? "  " + state(node, "nomad") : "") + END_OF_LINE);
         }
         String ended = phases.isEmpty() ? "" : "  (" + String.join(", ", phases) + ")";

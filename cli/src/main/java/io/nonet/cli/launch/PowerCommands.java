@@ -12,6 +12,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,9 @@ public final class PowerCommands {
                 if (machine.node().role().runsNomad()) {
                     machine.services().stop(Service.NOMAD);
                 }
-                machine.services().stop(Service.CONSUL);
+                if (machine.node().runs(Agent.CONSUL)) {
+                    machine.services().stop(Service.CONSUL);
+                }
             } catch (MachineException e) {
                 // Such as an agent whose disk hangs.
                 terminal.say("nonet: an agent of " + machine.node().name() + " does not end; powering its machine off");

@@ -8,15 +8,18 @@ import io.nonet.cli.command.InputFile;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The options of all commands that launch a cluster. They choose a topology file, by default {@code nonet.yaml} in the working directory,
- * and versions that override the file's.
+ * and nodes, versions and settings that override the file's.
  *
  * <p>The first method that needs the file reads it, and says so on standard error if it is the default one. It also builds the image for
  * {@code --binaries}. Such a method throws an exception with exit code 64 if the file or an option is wrong.
@@ -41,6 +44,24 @@ public final class TopologyOptions extends CommandOptions {
 
     @Option(names = CliCommand.NO_CONFIG, description = "Ignore nonet.yaml.")
     private boolean noConfig;
+
+    @Option(
+            names = "--layout",
+            paramLabel = "NAME",
+            description =
+                    "The nodes: nine (one role each), three (each is a server of both systems and runs tasks) or single. Default: as in the topology file, else nine.")
+    private @Nullable Layout layout;
+
+    @Option(names = "--no-consul", description = "Launch Nomad without Consul.")
+    private boolean noConsul;
+
+    @Option(names = "--acl", description = "Turn on the ACLs of Consul and Nomad, which deny what no token allows.")
+    private boolean acl;
+
+    @Option(
+            names = "--plain-api",
+            description = "Let tasks also call Consul on port 8500 and Nomad on port 4646 in plain HTTP.")
+    private boolean plainApi;
 
     @Option(
             names = "--consul",
@@ -74,11 +95,48 @@ public final class TopologyOptions extends CommandOptions {
 
     /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */
     public boolean areGiven() {
-        return config != null || binaries != null || !consul.isEmpty() || !nomad.isEmpty();
+        return config != null
+                || binaries != null
+                || !consul.isEmpty()
+                || !nomad.isEmpty()
+                || !shapeWords().isEmpty();
+    }
+
+    /** The options that choose nodes and settings, as words of a command line. */
+    public List<String> shapeWords() {
+        List<String> words = new ArrayList<>(nodeWords());
+        if (acl) {
+            words.add("--acl");
+        }
+        if (plainApi) {
+            words.add("--plain-api");
+        }
+        return words;
+    }
+
+    /** Those that choose nodes. */
+    public List<String> nodeWords() {
+        List<String> words = new ArrayList<>(layout == null ? List.of() : List.of("--layout", layout.label()));
+        if (noConsul) {
+            words.add("--no-consul");
+        }
+        return words;
+    }
+
+    /** Whether an option or the file chooses a layout, groups of nodes, or Nomad alone. */
+    public boolean choosesLayout(CliContext context) {
+        return !nodeWords().isEmpty()
+                || read(context)
+                        .filter(found -> !Collections.disjoint(found.keys(), List.of("layout", "groups", "consul")))
+                        .isPresent();
     }
 
     /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
     public void requireNoneWith(String option) {
+        if (!shapeWords().isEmpty()) {
+            throw wrong(String.join(" ", shapeWords()) + ": expected without " + option
+                    + ", since that cluster has its nodes and settings");
+        }
         if (areGiven()) {
             throw wrong("--config, --consul, --nomad, --binaries: expected without " + option
                     + ", since that cluster has its nodes and versions");
@@ -114,12 +172,17 @@ public final class TopologyOptions extends CommandOptions {
     }
 
     /**
-     * The topology to launch: the file's, else nine nodes, with the versions of the options.
+     * The topology to launch: the file's, else nine nodes, with what the options choose.
      *
      * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
      */
     public Topology topology(CliContext context) {
-        return usable(withOptions(inFile(context).orElseGet(Topology::nineNodes)));
+        Topology inFile = inFile(context).orElseGet(Topology::nineNodes);
+        if (noConsul && !consul.isEmpty()) {
+            throw wrong("--consul: expected without --no-consul");
+        }
+        TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !noConsul);
+        return usable(withOptions((layout == null ? builder : builder.layout(layout)).build()));
     }
 
     /**
@@ -127,22 +190,11 @@ public final class TopologyOptions extends CommandOptions {
      * neither the file's name nor its subnet.
      */
     public Topology temporary(String name, CliContext context) {
-        Topology chosen = topology(context);
-        return new Topology(
-                name,
-                chosen.datacenter(),
-                chosen.region(),
-                Optional.empty(),
-                chosen.nodes(),
-                chosen.versions(),
-                chosen.raftMultiplier(),
-                chosen.drivers(),
-                chosen.configuration(),
-                chosen.nodeVersions());
+        return topology(context).toBuilder().name(name).anySubnet().build();
     }
 
     /**
-     * The nodes that a test needs, with the versions and the agents' configuration of the file, and the versions of the options. An agent
+     * The nodes that a test needs, with the versions, ACLs, plain API and agents' configuration of the file and the options. An agent
      * for which nothing is {@linkplain #chooses chosen} keeps its version.
      *
      * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
@@ -161,7 +213,8 @@ public final class TopologyOptions extends CommandOptions {
     public List<String> words(Topology launched) {
         List<String> words = new ArrayList<>(noConfig ? List.of(CliCommand.NO_CONFIG) : List.of());
         file.ifPresent(found -> words.addAll(List.of("--config", found.path().toString())));
-        for (Agent agent : Agent.values()) {
+        words.addAll(shapeWords());
+        for (Agent agent : launched.agents()) {
             words.addAll(words(agent, file.isPresent() ? versions(agent, launched) : versions(agent)));
         }
         return words;
@@ -174,7 +227,7 @@ public final class TopologyOptions extends CommandOptions {
         }
         List<String> words = new ArrayList<>(
                 config == null ? List.of("--config", file.get().path().toString()) : List.of());
-        for (Agent agent : Agent.values()) {
+        for (Agent agent : launched.agents()) {
             if (given(agent).stream().allMatch(version -> version.contains("=")) && !hasOwnProgram(agent)) {
                 words.addAll(words(agent, versions(agent, launched)));
             }
@@ -269,6 +322,8 @@ public final class TopologyOptions extends CommandOptions {
     private static Topology withFile(Topology needed, ReadFile file) {
         Topology source = file.topology();
         Topology changed = needed.toBuilder()
+                .acl(needed.acl() || source.acl())
+                .plainApi(needed.plainApi() || source.plainApi())
                 .configuration(source.configuration().toArray(ConfigurationFile[]::new))
                 .build();
         for (Agent agent : Agent.values()) {
@@ -299,7 +354,10 @@ public final class TopologyOptions extends CommandOptions {
     }
 
     private Topology withOptions(Topology topology) {
-        Topology changed = topology;
+        Topology changed = topology.toBuilder()
+                .acl(topology.acl() || acl)
+                .plainApi(topology.plainApi() || plainApi)
+                .build();
         for (Agent agent : Agent.values()) {
             for (String asked : versions(agent)) {
                 try {

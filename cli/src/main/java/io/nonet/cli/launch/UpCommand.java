@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         header = "Launch a cluster and wait until it is ready.",
         description = {
             "Launches a cluster and returns when it is ready: three Consul servers, three Nomad servers"
-                    + " and three Nomad clients, or the nodes of a topology file. Without --config that is nonet.yaml in this folder, if there is one.",
+                    + " and three Nomad clients, or the nodes of a layout or a topology file. Without --config that is nonet.yaml in this folder, if there is one.",
             "Ctrl-C removes everything created so far.",
             "On DigitalOcean it shows the price and asks before it creates anything that costs money."
                     + " Droplets cost money until nonet down, or nonet sweep --on digitalocean after they have"
@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  ./nonet up",
+            "  ./nonet up --layout three --acl --plain-api",
             "  ./nonet up --name other --ttl 8h",
             "  ./nonet up --consul 1.13.9 --nomad 1.4.3",
             "  ./nonet up --binaries ~/go/bin",
@@ -199,7 +200,7 @@ public final class UpCommand extends CliCommand {
                 "",
                 "Next steps:",
                 "  eval \"$(./nonet env" + name + ")\"",
-                "  consul members",
+                status.topology().hasConsul() ? "  consul members" : "  nomad server members",
                 "  nomad node status",
                 "  ./nonet ui" + name,
                 "  ./nonet down" + name));

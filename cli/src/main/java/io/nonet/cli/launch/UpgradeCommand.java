@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -119,10 +120,10 @@ public final class UpgradeCommand extends ClusterCommand {
         for (Map.Entry<Agent, String> asked : versions.entrySet()) {
             Agent agent = asked.getKey();
             List<NodeSpec> running =
-                    chosen.stream().filter(node -> agent.runsOn(node.role())).toList();
+                    chosen.stream().filter(node -> node.runs(agent)).toList();
             if (running.isEmpty()) {
                 throw wrong("--" + agent.label() + ": none of these nodes runs " + agent.title() + ": "
-                        + String.join(", ", nodes));
+                        + chosen.stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
             }
             for (NodeSpec node : running) {
                 upgraded = upgraded.withUpgraded(node, agent, asked.getValue());
@@ -166,7 +167,7 @@ public final class UpgradeCommand extends ClusterCommand {
     /** The node to upgrade next: servers come before clients, and the leader is the last server. */
     static NodeSpec next(Agent agent, List<NodeSpec> left, Supplier<NodeSpec> leader) {
         List<NodeSpec> first =
-                left.stream().filter(node -> node.role() == agent.servers()).toList();
+                left.stream().filter(node -> node.is(agent.servers())).toList();
         if (first.size() < 2) {
             return first.isEmpty() ? left.get(0) : first.get(0);
         }

@@ -12,6 +12,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Layout;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -92,6 +93,8 @@ public final class ScenarioCommand extends CliCommand {
             List<String> lines = new ArrayList<>();
             if (topology.nodes().equals(Topology.nineNodes().nodes())) {
                 lines.add("9 nodes");
+            } else if (topology.nodes().equals(Topology.of(Layout.THREE).nodes())) {
+                lines.add("3 nodes");
             } else {
                 lines.add(topology.consulServers().size() + "+"
                         + topology.nomadServers().size() + " servers");
@@ -99,6 +102,9 @@ public final class ScenarioCommand extends CliCommand {
                 if (clients > 0) {
                     lines.add(HumanText.count(clients, "client"));
                 }
+            }
+            if (topology.acl()) {
+                lines.add("ACLs");
             }
             for (Agent agent : Agent.values()) {
                 if (!topology.allVersions().equals(List.of(Versions.DEFAULT))) {
@@ -119,16 +125,17 @@ public final class ScenarioCommand extends CliCommand {
                 "Runs each scenario on a new cluster, which is removed afterwards; scenarios that need the"
                         + " same nodes share one. Each test leaves a folder under runs/ with everything that was"
                         + " recorded.",
-                "A topology file, by default nonet.yaml in this folder, gives all scenarios its versions and the agents' configuration. Only own-job with --job and leader-election also run on its nodes.",
+                "A topology file, by default nonet.yaml in this folder, gives all scenarios its versions and the agents' configuration. Some also run on the nodes of a layout or of its groups; with --layout, one that does not says what it needs.",
                 "With --cluster they run on an existing cluster from nonet up. It is reset before each test"
                         + " and at the end: ALL JOBS, KEYS, SESSIONS AND SERVICES IN IT ARE REMOVED. It must have"
-                        + " exactly the nodes that nonet scenario list names (more servers if moreServers is true in"
-                        + " --json), and no other process may test it at the same time.",
+                        + " the nodes that the scenario needs (see nonet scenario list),"
+                        + " and no other process may test it at the same time.",
                 "Exit codes: 0 all passed, 1 a test failed, 2 inconclusive, 3 unsupported environment. Ctrl-C"
                         + " removes launched clusters, or resets yours."
             },
             footer = {
                 "  ./nonet scenario run leader-election node-drain",
+                "  ./nonet scenario run leader-election partition --layout three --acl",
                 "  ./nonet scenario run node-drain --cluster nonet",
                 "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
@@ -191,14 +198,16 @@ public final class ScenarioCommand extends CliCommand {
             }
             upgrade.requireScenarioIn(names);
             Optional<String> cluster = settings.cluster();
+            Map<String, Topology> topologies = new HashMap<>();
             if (cluster.isPresent()) {
                 options.requireNoneWith("--cluster");
                 Topology found = context.open(cluster.get()).topology();
                 chosen.forEach(scenario -> scenario.requireFit(found));
+                chosen.forEach(scenario -> topologies.put(scenario.name(), found));
                 warn(Release.warnings(found));
             }
             Map<String, ScenarioPlan> plans = cluster.isPresent() ? Map.of() : prepare(chosen);
-            Map<String, Topology> topologies = new HashMap<>();
+
             Map<String, List<String>> words = new HashMap<>();
             Map<String, String> tags = new HashMap<>();
             plans.forEach((name, plan) -> {

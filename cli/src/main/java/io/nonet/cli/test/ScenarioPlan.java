@@ -3,9 +3,11 @@ package io.nonet.cli.test;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.UpgradeOptions.Upgrades;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,7 +62,19 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     private static Topology topology(
             ScenarioDescription scenario, TopologyOptions options, boolean hasOwnJob, CliContext context) {
         Optional<Topology> file = options.inFile(context);
-        if (file.filter(found -> runsOn(scenario, hasOwnJob, found)).isPresent()) {
+        if (options.choosesLayout(context)) {
+            Topology chosen = options.temporary(scenario.topology().name(), context);
+            List<String> lacks = scenario.lacks(chosen);
+            if (lacks.isEmpty()) {
+                return withOwnSettings(chosen, scenario.topology(), options, context);
+            }
+            if (!options.nodeWords().isEmpty()) {
+                throw new EnvironmentUnusableException(
+                        "Scenario " + scenario.name() + " does not fit " + String.join(" ", options.nodeWords())
+                                + ": it needs " + String.join(", and ", lacks) + ".",
+                        "Run it without that; docs/scenarios.md lists the scenarios for each layout.");
+            }
+        } else if (file.filter(found -> runsOn(scenario, hasOwnJob, found)).isPresent()) {
             return options.temporary(scenario.topology().name(), context);
         }
         file.map(ScenarioPlan::shape)
@@ -73,6 +87,17 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         return options.applyTo(scenario.topology(), context);
     }
 
+    /** The chosen nodes, with the ACLs that the scenario asks for, and its versions where the user has chosen none. */
+    private static Topology withOwnSettings(
+            Topology chosen, Topology own, TopologyOptions options, CliContext context) {
+        TopologyBuilder builder = chosen.toBuilder().acl(chosen.acl() || own.acl());
+        chosen.agents().stream()
+                .filter(agent -> !options.chooses(agent, context))
+                .forEach(agent -> builder.version(agent, own.versions().of(agent)));
+        return builder.build();
+    }
+
+    /** For a file that has only numbers of nodes. */
     private static boolean runsOn(ScenarioDescription scenario, boolean hasOwnJob, Topology file) {
         return switch (scenario.name()) {
             // It drains a client, so the job needs a second one.

@@ -25,17 +25,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.platform.commons.JUnitException;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.engine.support.store.Namespace;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -47,7 +51,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  *
  * @param repeat how often to run all of them
  * @param cluster the existing cluster to run on; empty to launch new ones
- * @param topologies the clusters to launch, by the scenario's name; without one, a scenario has that of its annotation
+ * @param topologies the clusters to launch, or the existing one, by the scenario's name; without one, a scenario has that of its annotation
  * @param tags for scenarios of which only some tests run: the JUnit tag of these tests, by the scenario's name
  */
 record ScenarioRunner(
@@ -102,6 +106,7 @@ record ScenarioRunner(
                 }
                 runAll(session.getLauncher(), progress);
             }
+            progress.leftOut.forEach(context.terminal()::print);
             return progress.outcomes();
         });
     }
@@ -117,6 +122,8 @@ record ScenarioRunner(
                 if (tags.containsKey(scenario.name())) {
                     request.filters(TagFilter.includeTags(tags.get(scenario.name())));
                 }
+                Optional.ofNullable(topologies.get(scenario.name()))
+                        .ifPresent(topology -> request.filters(fitting(scenario, topology, progress)));
                 progress.scenario = scenario.name();
                 launcher.execute(request.build(), progress);
                 if (progress.outcomes().exitCode() == ExitCode.USAGE) {
@@ -127,11 +134,27 @@ record ScenarioRunner(
         }
     }
 
+    /** Leaves out the tests that need more than the topology has, such as those of Consul where there is none, and says so. */
+    private static PostDiscoveryFilter fitting(
+            ScenarioDescription scenario, Topology topology, ScenarioProgress progress) {
+        return test -> {
+            List<String> lacks = test.getSource().orElse(null) instanceof MethodSource source
+                    ? scenario.lacks(source.getJavaMethod(), topology)
+                    : List.of();
+            if (!lacks.isEmpty()) {
+                progress.leftOut.add(scenario.name() + ": not run, since it needs " + String.join(", and ", lacks)
+                        + ": " + test.getDisplayName());
+            }
+            return FilterResult.includedIf(lacks.isEmpty());
+        };
+    }
+
     /** Prints the progress of tests, which run one after the other. Collects the results, and the run folders from the JUnit extension. */
     static final class ScenarioProgress implements TestExecutionListener, RunObserver {
         private final RunProgress lines;
         private final Clock clock;
         private final List<TestOutcome> outcomes = new ArrayList<>();
+        private final Set<String> leftOut = new LinkedHashSet<>();
         private String scenario = "";
         private Instant started;
         private Optional<Path> folder = Optional.empty();

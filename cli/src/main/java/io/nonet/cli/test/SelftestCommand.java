@@ -58,7 +58,14 @@ public final class SelftestCommand extends CliCommand {
         if (Files.isDirectory(file) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
             throw wrong("--output: expected a file in a folder that you may write to, found " + output);
         }
-        Topology topology = options.applyTo(Topology.nineNodes(), context);
+        if (!options.shapeWords().isEmpty()) {
+            throw wrong(String.join(" ", options.shapeWords())
+                    + ": expected without selftest, which tries versions on the usual nine nodes");
+        }
+        Topology topology = options.applyTo(Topology.nineNodes(), context).toBuilder()
+                .acl(false)
+                .plainApi(false)
+                .build();
         context.buildNonDefaultImages(topology);
         warn(Release.of(topology).stream()
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)

@@ -53,7 +53,7 @@ import picocli.CommandLine.Option;
             "With --workload several clients, each on its own agent, use the cluster during the faults."
                     + " What they saw is checked against the guarantees of Consul and Nomad; see"
                     + " docs/consistency.md.",
-            "With --config, --consul, --nomad or --binaries it launches a cluster as nonet up does, and removes it afterwards.",
+            "With an option that describes a cluster, such as --config, --layout or --nomad, it launches a cluster as nonet up does, and removes it afterwards.",
             "Exit codes: 0 if every fault took effect and was healed, the cluster became ready, clients saw no"
                     + " violation and the check succeeded; 2 if inconclusive: a fault had no effect or could not be"
                     + " injected, there were too few requests, or the check for violations was undecided; otherwise"
@@ -148,6 +148,9 @@ public final class TortureCommand extends ClusterCommand {
         }
         Topology topology =
                 options.areGiven() ? newTopology() : context.open(name()).topology();
+        if (workload != null && workload != Workload.VARIABLES && !topology.hasConsul()) {
+            throw wrong("--workload: expected variables on a cluster without Consul, found " + workload.word());
+        }
         Schedule schedule = schedule(topology);
         terminal.print("seed: " + schedule.seed());
         if (save != null) {

@@ -14,7 +14,6 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.JobSettings;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./nonet try web.nomad",
             "  ./nonet try web.nomad api.nomad --against drained-client,rolling-update",
+            "  ./nonet try web.nomad --layout three --plain-api",
             "  ./nonet try jobs/ --parallel 3 --request 'shop POST /orders item=7'",
             "  ./nonet try db.nomad --max-outage 60s --check ./write-then-read.sh",
             "  ./nonet try web.nomad --cluster nonet --json | jq .disturbances"
@@ -126,10 +127,15 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        List<Disturbance> disturbances = Disturbance.chosen(against);
+        List<Disturbance> asked = Disturbance.chosen(against);
         long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
-        Trial trial = trial().against(disturbances).seed(seed);
-        Topology topology = topology(disturbances);
+        Trial trial = trial().seed(seed);
+        Topology topology = topology();
+        List<Disturbance> disturbances = possible(topology, asked);
+        trial.against(disturbances);
+        if (settings.cluster().isEmpty()) {
+            context.buildNonDefaultImages(topology);
+        }
         ScenarioSettings.logNoFailures();
         int clusters = Math.min(parallel, disturbances.size());
         int processors = Runtime.getRuntime().availableProcessors();
@@ -186,57 +192,51 @@ public final class TryCommand extends CliCommand {
         return new ServiceRequest(request.service(), request.method(), request.path(), body);
     }
 
-    /** The clusters to launch, once their images are built; or what the running one must have, once that is checked. */
-    private Topology topology(List<Disturbance> disturbances) {
+    /** The clusters to launch, or the running one. */
+    private Topology topology() {
         if (parallel < 1 || parallel > MOST_CLUSTERS) {
             throw wrong("--parallel: expected a number from 1 to " + MOST_CLUSTERS + ", found " + parallel);
         }
         ScenarioDescription scenario = ShippedScenarios.find().named(SCENARIO).orElseThrow();
         Optional<String> cluster = settings.cluster();
         if (cluster.isEmpty()) {
-            Topology topology = options.temporary(scenario.topology().name(), context);
-            requireEnoughNodes(topology, disturbances);
-            context.buildNonDefaultImages(topology);
-            return topology;
+            return options.temporary(scenario.topology().name(), context);
         }
         options.requireNoneWith("--cluster");
         if (parallel > 1) {
             throw wrong("--parallel: expected without --cluster, since it launches its clusters");
         }
         Cluster running = context.open(cluster.get());
-        scenario.requireFit(running.topology());
         FaultyCluster.requireNoFaults(running);
-        return scenario.topology();
+        return running.topology();
     }
 
-    /** A topology file may have too few nodes. That would show only after minutes, and look like the fault of the job. */
-    private void requireEnoughNodes(Topology topology, List<Disturbance> disturbances) {
-        String file = options.fileName(context).orElse("the topology");
+    /**
+     * The disturbances for which there are enough nodes. A lack would show only after minutes, and look like the fault of the job. A layout
+     * or a running cluster leaves out those that the user has not named; all other lacks are errors.
+     */
+    private List<Disturbance> possible(Topology topology, List<Disturbance> asked) {
+        boolean isLayout = settings.cluster().isPresent() || options.choosesLayout(context);
+        String source = isLayout ? "the cluster" : options.fileName(context).orElse("the topology");
         if (topology.nomadClients().isEmpty()) {
-            throw wrong(file
+            throw wrong(source
                     + " has no Nomad client to run a job on. Raise nomad-clients, or use --no-config for nine nodes.");
         }
-        List<String> problems = disturbances.stream()
-                .flatMap(one -> lack(topology, one).map(nodes -> one.label() + " needs " + nodes).stream())
-                .toList();
-        if (!problems.isEmpty()) {
-            throw wrong(file + " has too few nodes: " + String.join(", ", problems)
-                    + ".\n  Add nodes, choose other disturbances with --against, or use --no-config for nine nodes.");
+        List<Disturbance> possible =
+                asked.stream().filter(one -> one.lackIn(topology).isEmpty()).toList();
+        String problems = asked.stream()
+                .flatMap(one -> one.lackIn(topology).map(nodes -> one.label() + " needs " + nodes).stream())
+                .collect(Collectors.joining(", "));
+        if (problems.isEmpty()) {
+            return possible;
         }
-    }
-
-    /** The nodes that a disturbance needs, unless the topology has them: a client to move to, or servers that elect another leader. */
-    private static Optional<String> lack(Topology topology, Disturbance disturbance) {
-        return switch (disturbance) {
-            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT -> lack(topology, Role.NOMAD_CLIENT, 2);
-            case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK -> lack(topology, Role.CONSUL_SERVER, 3);
-            case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> lack(Topology topology, Role role, int least) {
-        return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
+        if (!isLayout || !List.of("", "all").contains(against.strip())) {
+            throw wrong(source + " has too few nodes: " + problems
+                    + ".\n  Add nodes, choose other disturbances with --against, or use "
+                    + (isLayout ? "--layout nine." : "--no-config for nine nodes."));
+        }
+        warn(List.of("Left out, since the cluster has too few nodes: " + problems + "."));
+        return possible;
     }
 
     /** The command line for the run file. An ellipsis replaces values that may be secret. */

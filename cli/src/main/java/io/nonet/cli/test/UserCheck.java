@@ -41,7 +41,9 @@ final class UserCheck implements JobCheck {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectInput(new File("/dev/null"));
         // Each time: a machine has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
-        shell.environment().putAll(agents.addresses().variables(cluster.topology(), cluster.directory()));
+        // Those that this cluster does not need would lead to the user's own.
+        shell.environment().keySet().removeAll(TargetAgents.VARIABLES);
+        shell.environment().putAll(agents.addresses().variables(cluster));
         // Last: the user may have installed other versions.
         programs(cluster, agents).forEach(folder -> shell.environment()
                 .merge("PATH", folder.toString(), (path, last) -> path + File.pathSeparator + last));

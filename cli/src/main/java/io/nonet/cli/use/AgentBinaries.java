@@ -68,7 +68,12 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
         Versions versions = agents.nomad()
                 .map(nomad -> topology.versions(nomad.node()))
                 .orElse(topology.versions())
-                .with(Agent.CONSUL, topology.versions(agents.consul().node()).consul());
+                .with(
+                        Agent.CONSUL,
+                        agents.consul()
+                                .map(consul -> topology.versions(consul.node()))
+                                .orElse(topology.versions())
+                                .consul());
         AgentBinaries binaries = new AgentBinaries(
                 cache(context),
                 HashicorpReleases.platform(System.getProperty("os.name", ""), System.getProperty("os.arch", "")),

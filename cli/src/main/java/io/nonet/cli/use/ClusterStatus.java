@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The status of a cluster, of which machines may be off or gone.
@@ -56,8 +58,8 @@ public record ClusterStatus(
      * The status of a node.
      *
      * @param address the address that the other nodes use
-     * @param consul empty if the machine is down
-     * @param nomad empty if the machine is down, or on a Consul server
+     * @param consul empty if the machine is down, or runs no Consul
+     * @param nomad likewise
      */
     public record NodeStatus(
             NodeSpec spec, String address, boolean up, Optional<AgentStatus> consul, Optional<AgentStatus> nomad) {}
@@ -140,9 +142,8 @@ public record ClusterStatus(
      * @param runs whether a server that does not answer runs nevertheless: it may be cut off from this host only
      */
     static Optional<String> lostQuorum(String name, Agent agent, List<NodeStatus> nodes, Predicate<NodeSpec> runs) {
-        List<NodeStatus> servers = nodes.stream()
-                .filter(node -> node.spec().role() == agent.servers())
-                .toList();
+        List<NodeStatus> servers =
+                nodes.stream().filter(node -> node.spec().is(agent.servers())).toList();
         List<String> off = servers.stream()
                 .filter(node -> !node.up()
                         || (isSilent(agent == Agent.CONSUL ? node.consul() : node.nomad()) && !runs.test(node.spec())))
@@ -182,15 +183,18 @@ public record ClusterStatus(
     /** @param up the nodes whose machines are up */
     private static List<NodeStatus> nodes(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
         // Consul and Nomad in parallel, since agents without a leader take long to answer.
-        List<Map<NodeSpec, AgentStatus>> agents =
-                Parallel.map(cluster.systems(), system -> agents(cluster, system, up, hasCertificate));
+        Map<Agent, Map<NodeSpec, AgentStatus>> agents = new ConcurrentHashMap<>();
+        Parallel.forEach(
+                cluster.systems(), system -> agents.put(system.agent(), agents(cluster, system, up, hasCertificate)));
         return cluster.topology().nodes().stream()
                 .map(node -> new NodeStatus(
                         node,
                         cluster.findMachine(node).map(Machine::address).orElse("-"),
                         up.contains(node),
-                        Optional.ofNullable(agents.get(0).get(node)),
-                        Optional.ofNullable(agents.get(1).get(node))))
+                        Optional.ofNullable(
+                                agents.getOrDefault(Agent.CONSUL, Map.of()).get(node)),
+                        Optional.ofNullable(
+                                agents.getOrDefault(Agent.NOMAD, Map.of()).get(node))))
                 .toList();
     }
 
@@ -300,7 +304,7 @@ public record ClusterStatus(
                 : new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "PORT", "NOMAD", "PORT");
         for (NodeStatus node : nodes) {
             List<String> cells = new ArrayList<>(
-                    List.of(node.spec().name(), node.spec().role().label(), node.address(), node.up() ? "up" : "down"));
+                    List.of(node.spec().name(), node.spec().rolesLabel(), node.address(), node.up() ? "up" : "down"));
             for (Optional<AgentStatus> agent : List.of(node.consul(), node.nomad())) {
                 cells.add(agent.map(found -> found.status() + (found.leader() ? ", leader" : ""))
                         .orElse("-"));
@@ -317,6 +321,20 @@ public record ClusterStatus(
                 throughSsh
                         ? "The agents are reached through SSH; nonet env opens tunnels to them."
                         : "The agents listen on https://127.0.0.1:PORT, and require the operator's certificate.");
+        if (topology.datacenters().size() > 1) {
+            topology.datacenters()
+                    .forEach(datacenter -> lines.add("Datacenter " + datacenter + ": "
+                            + topology.nodesIn(datacenter).stream()
+                                    .map(NodeSpec::name)
+                                    .collect(Collectors.joining(", "))
+                            + "."));
+        }
+        if (topology.acl()) {
+            lines.add("ACLs deny what no token allows; nonet env sets the operator's tokens.");
+        }
+        if (topology.plainApi()) {
+            lines.add("Tasks can also call the agents in plain HTTP, on the ports 8500 and 4646.");
+        }
         lines.add("Versions: " + HumanText.versions(topology) + ".");
         lines.add("Cluster " + name() + (ready() ? " is ready" : " is not ready")
                 + expires.map(end -> "; it " + HumanText.expiry(end, now)).orElse("")
@@ -331,7 +349,8 @@ public record ClusterStatus(
      * <pre>{@code
      * {"cluster": "nonet", "ready": true, "problems": [], "expires": "2030-01-01T00:00:00Z" or null,
      *  "versions": {"consul": "1.14.3", "nomad": "1.4.3, nomad-server=1.6.1"},
-     *  "nodes": [{"name": "consul-0", "role": "consul-server", "address": "10.83.7.11", "up": true,
+     *  "acl": false, "plainApi": false, "datacenters": {"dc1": ["consul-0", …]},
+     *  "nodes": [{"name": "consul-0", "role": "consul-server", "runs": ["consul-server"], "address": "10.83.7.11", "up": true,
      *             "consul": {"url": "https://127.0.0.1:32801", "leader": true, "status": "alive"},
      *             "nomad": the same, or null where none runs or the machine is down}]}
      * }</pre>
@@ -342,6 +361,11 @@ public record ClusterStatus(
         problems.forEach(json.putArray("problems")::add);
         json.put("expires", expires.map(Instant::toString).orElse(null));
         topology.versionsByAgent().forEach(json.putObject("versions")::put);
+        json.put("acl", topology.acl()).put("plainApi", topology.plainApi());
+        ObjectNode datacenters = json.putObject("datacenters");
+        for (String datacenter : topology.datacenters()) {
+            topology.nodesIn(datacenter).stream().map(NodeSpec::name).forEach(datacenters.putArray(datacenter)::add);
+        }
         json.set("nodes", json(nodes));
         return json;
     }
@@ -355,6 +379,7 @@ public record ClusterStatus(
                     .put("role", node.spec().role().label())
                     .put("address", node.address())
                     .put("up", node.up());
+            node.spec().runs().forEach(one.putArray("runs")::add);
             one.set("consul", node.consul().map(ClusterStatus::json).orElse(null));
             one.set("nomad", node.nomad().map(ClusterStatus::json).orElse(null));
         }

@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
                     + " and a PATH with both programs in the cluster's versions. The programs come from the machine"
                     + " image, or from HashiCorp if those do not run on this computer. One that does not start here is"
                     + " replaced by the nodes' program, in a container.",
+            "With ACLs they include the operator's tokens, so keep the output out of logs.",
             "The commands connect to a Consul server and a Nomad server that follow their leaders, or to"
                     + " the agents of one node. If a fault cuts those off, run it again.",
             "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"
@@ -75,8 +76,7 @@ public final class EnvCommand extends ClusterCommand {
         // Fails if the certificates are missing, with a clearer message than that of consul or nomad.
         cluster.directory().read();
         TargetAgents agents = TargetAgents.of(cluster, node);
-        Map<String, String> variables =
-                agents.lastingAddresses(context, name()).variables(cluster.topology(), cluster.directory());
+        Map<String, String> variables = agents.lastingAddresses(context, name()).variables(cluster);
         return new Change(variables, TargetAgents.VARIABLES, AgentBinaries.folder(context, cluster, agents));
     }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
@@ -57,12 +58,8 @@ public final class HoldTunnelsCommand extends ClusterCommand {
 
     static final String MAIN_CLASS = "io.nonet.cli.Main";
 
-    @Option(
-            names = "--consul",
-            paramLabel = "NODE",
-            required = true,
-            description = "Open a tunnel to the Consul agent of this node.")
-    private String consul = "";
+    @Option(names = "--consul", paramLabel = "NODE", description = "Open a tunnel to the Consul agent of this node.")
+    private @Nullable String consul;
 
     @Option(names = "--nomad", paramLabel = "NODE", description = "Open a tunnel to the Nomad agent of this node.")
     private @Nullable String nomad;
@@ -71,7 +68,8 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         Cluster cluster = context.open(name());
         TargetAgents agents = new TargetAgents(
-                cluster.machine(consul), Optional.ofNullable(nomad).map(cluster::machine));
+                Optional.ofNullable(consul).map(cluster::machine),
+                Optional.ofNullable(nomad).map(cluster::machine));
         TunnelFile file = file(context, name(), agents);
         agents.requireUp();
         TargetAgents.AgentAddresses written = agents.addresses();
@@ -100,8 +98,8 @@ public final class HoldTunnelsCommand extends ClusterCommand {
 
     /** The file for the tunnels to these agents. It is removed with the cluster. */
     private static TunnelFile file(CliContext context, String cluster, TargetAgents agents) {
-        String name = agents.consul().node().name()
-                + agents.nomad().map(machine -> "+" + machine.node().name()).orElse("");
+        String name =
+                agents.machines().stream().map(machine -> machine.node().name()).collect(Collectors.joining("+"));
         return new TunnelFile(context.droplets().tunnelFolder(cluster).resolve(name + ".json"));
     }
 
@@ -146,7 +144,9 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS, "hold-ways", "--name", cluster));
-        command.addAll(List.of("--consul", agents.consul().node().name()));
+        agents.consul()
+                .ifPresent(machine ->
+                        command.addAll(List.of("--consul", machine.node().name())));
         agents.nomad()
                 .ifPresent(machine ->
                         command.addAll(List.of("--nomad", machine.node().name())));
@@ -183,18 +183,18 @@ public final class HoldTunnelsCommand extends ClusterCommand {
          * @param process the id of the process that keeps them open
          * @param started when that process started; another process may get the same id later
          */
-        record Tunnels(long process, Instant started, URI consul, Optional<URI> nomad) {
+        record Tunnels(long process, Instant started, Optional<URI> consul, Optional<URI> nomad) {
             boolean areOpen() {
                 return new Owner(Owner.current().host(), process, started.toEpochMilli()).isAlive();
             }
         }
 
-        void write(URI consul, Optional<URI> nomad) {
+        void write(Optional<URI> consul, Optional<URI> nomad) {
             Owner self = Owner.current();
             ObjectNode json = JSON.createObjectNode()
                     .put("process", self.process())
-                    .put("started", Instant.ofEpochMilli(self.startedMillis()).toString())
-                    .put("consul", consul.toString());
+                    .put("started", Instant.ofEpochMilli(self.startedMillis()).toString());
+            consul.ifPresent(uri -> json.put("consul", uri.toString()));
             nomad.ifPresent(uri -> json.put("nomad", uri.toString()));
             try {
                 OwnerOnly.replace(path, ".part", json.toString().getBytes(UTF_8));
@@ -210,7 +210,9 @@ public final class HoldTunnelsCommand extends ClusterCommand {
                 return Optional.of(new Tunnels(
                         json.required("process").longValue(),
                         Instant.parse(json.required("started").asText()),
-                        URI.create(json.required("consul").asText()),
+                        Optional.ofNullable(json.get("consul"))
+                                .map(JsonNode::asText)
+                                .map(URI::create),
                         Optional.ofNullable(json.get("nomad"))
                                 .map(JsonNode::asText)
                                 .map(URI::create)));

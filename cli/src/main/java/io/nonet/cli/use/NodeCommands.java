@@ -10,10 +10,13 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
+import io.nonet.topology.internal.Components;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -79,7 +82,8 @@ public final class NodeCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "SERVICE",
-                description = "One of link, consul, nomad and dockerd. Default: all that the node runs.")
+                description =
+                        "One of link, consul, nomad, dockerd, dns and plain-api. Default: all that the node runs.")
         private @Nullable String service;
 
         @Option(
@@ -100,14 +104,13 @@ public final class NodeCommands {
             }
             Cluster cluster = context.open(name());
             Machine machine = cluster.machine(node);
-            List<Service> running = Service.of(cluster.topology(), machine.node());
-            List<Service> wanted = running.stream()
-                    .filter(one -> service == null || one.label().equals(service))
+            List<String> running = Components.services(cluster.topology(), machine.node());
+            List<String> wanted = running.stream()
+                    .filter(one -> service == null || one.equals(service))
                     .toList();
             if (wanted.isEmpty()) {
-                throw wrong("SERVICE: expected one of "
-                        + running.stream().map(Service::label).collect(Collectors.joining(", ")) + " on node " + node
-                        + ", found '" + service + "'");
+                throw wrong("SERVICE: expected one of " + String.join(", ", running) + " on node " + node + ", found '"
+                        + service + "'");
             }
             if (follow) {
                 // The input stays empty and open until this process ends; then the script ends, too.
@@ -118,22 +121,34 @@ public final class NodeCommands {
                 }
                 return exitCode;
             }
-            for (Service one : wanted) {
-                String prefix = wanted.size() == 1 ? "" : one.label() + ": ";
-                machine.log(one, lines).lines().forEach(line -> terminal.printRaw(prefix + line));
+            for (String one : wanted) {
+                String prefix = wanted.size() == 1 ? "" : one + ": ";
+                log(machine, one).lines().forEach(line -> terminal.printRaw(prefix + line));
             }
             return ExitCode.OK;
+        }
+
+        /** The log of a helper, such as the resolver, can be read only while its machine is up. */
+        private String log(Machine machine, String name) {
+            List<String> tail = List.of("tail", "-n", Integer.toString(lines), "/var/log/nonet/" + name + "/current");
+            return Stream.of(Service.values())
+                    .filter(known -> known.label().equals(name))
+                    .findFirst()
+                    .map(known -> machine.log(known, lines))
+                    .orElseGet(() -> machine.isUp()
+                            ? machine.exec(Duration.ofSeconds(10), tail).stdout()
+                            : "");
         }
 
         /**
          * The shell script that follows the logs of these services. With several services each line starts with the service's name. The
          * script ends when its input is closed: Docker does that when the caller is gone, but does not end the script.
          */
-        static String follow(List<Service> services, int lines) {
+        static String follow(List<String> services, int lines) {
             String prefix = services.size() == 1 ? "" : " | sed -u \"s/^/%1$s: /\"";
             String one = "tail -n %2$d -F /var/log/nonet/%1$s/current 2>/dev/null" + prefix + " & ";
             return services.stream()
-                    .map(service -> String.format(one, service.label(), lines))
+                    .map(service -> String.format(one, service, lines))
                     .collect(Collectors.joining("", "trap 'exit 0' TERM; ", "cat >/dev/null; kill 0"));
         }
     }

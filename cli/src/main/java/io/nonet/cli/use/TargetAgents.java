@@ -15,54 +15,65 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The machines to whose agents the {@code consul} and {@code nomad} commands connect.
  *
+ * @param consul empty if the cluster has no Consul
  * @param nomad empty if there is no Nomad agent to connect to
  */
-public record TargetAgents(Machine consul, Optional<Machine> nomad) {
+public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
     /** All variables that {@code nonet env} sets except PATH, in the order in which it prints them. */
-    static final List<String> VARIABLES = List.of(
+    public static final List<String> VARIABLES = List.of(
             "CONSUL_HTTP_ADDR",
             "CONSUL_CACERT",
             "CONSUL_CLIENT_CERT",
             "CONSUL_CLIENT_KEY",
             "CONSUL_TLS_SERVER_NAME",
+            "CONSUL_HTTP_TOKEN",
             "NOMAD_ADDR",
             "NOMAD_CACERT",
             "NOMAD_CLIENT_CERT",
             "NOMAD_CLIENT_KEY",
-            "NOMAD_TLS_SERVER_NAME");
+            "NOMAD_TLS_SERVER_NAME",
+            "NOMAD_TOKEN");
 
     /** The local addresses of the agents, such as {@code https://127.0.0.1:32801}. Port 1 stands for an agent that cannot be reached. */
-    public record AgentAddresses(TargetAgents agents, URI consul, Optional<URI> nomad) {
+    public record AgentAddresses(TargetAgents agents, Optional<URI> consul, Optional<URI> nomad) {
         boolean areReachable() {
-            return Stream.concat(Stream.of(consul), nomad.stream()).allMatch(uri -> uri.getPort() > 1);
+            return Stream.concat(consul.stream(), nomad.stream()).allMatch(uri -> uri.getPort() > 1);
         }
 
         /**
          * The environment variables that connect the {@code consul} and {@code nomad} commands to the agents, in the order of
-         * {@link #VARIABLES}. Without Nomad's if there is no Nomad agent to connect to.
-         *
-         * @param directory the folder with the operator's certificate
+         * {@link #VARIABLES}. Only those of agents that there are. With ACLs they include the operator's tokens.
          */
-        public Map<String, String> variables(Topology topology, ClusterDirectory directory) {
+        public Map<String, String> variables(Cluster cluster) {
+            return variables(cluster.topology(), cluster.directory(), cluster::operatorToken);
+        }
+
+        Map<String, String> variables(
+                Topology topology, ClusterDirectory directory, Function<Agent, Optional<String>> tokens) {
             Map<String, String> values = new LinkedHashMap<>();
-            values.put("CONSUL_HTTP_ADDR", consul.toString());
-            putTls(values, directory, Agent.CONSUL, agents.consul(), topology.datacenter());
+            consul.ifPresent(uri -> {
+                values.put("CONSUL_HTTP_ADDR", uri.toString());
+                putTls(values, directory, Agent.CONSUL, agents.consul().orElseThrow(), topology.datacenter());
+                tokens.apply(Agent.CONSUL).ifPresent(token -> values.put("CONSUL_HTTP_TOKEN", token));
+            });
             nomad.ifPresent(uri -> {
                 values.put("NOMAD_ADDR", uri.toString());
                 putTls(values, directory, Agent.NOMAD, agents.nomad().orElseThrow(), topology.region());
+                tokens.apply(Agent.NOMAD).ifPresent(token -> values.put("NOMAD_TOKEN", token));
             });
             return values;
         }
 
         private static void putTls(
                 Map<String, String> values, ClusterDirectory directory, Agent agent, Machine machine, String domain) {
-            String mode = machine.node().role() == agent.servers() ? "server" : "client";
+            String mode = machine.node().is(agent.servers()) ? "server" : "client";
             values.put(agent + "_CACERT", directory.ca().toString());
             values.put(agent + "_CLIENT_CERT", directory.certificate().toString());
             values.put(agent + "_CLIENT_KEY", directory.key().toString());
@@ -81,12 +92,15 @@ public record TargetAgents(Machine consul, Optional<Machine> nomad) {
     public static TargetAgents of(Cluster cluster, @Nullable String node) {
         if (node == null) {
             return new TargetAgents(
-                    server(cluster, cluster.consulSystem()), Optional.of(server(cluster, cluster.nomadSystem())));
+                    cluster.topology().hasConsul()
+                            ? Optional.of(server(cluster, cluster.consulSystem()))
+                            : Optional.empty(),
+                    Optional.of(server(cluster, cluster.nomadSystem())));
         }
         Machine machine = cluster.machine(node);
         return new TargetAgents(
-                machine,
-                Optional.of(machine).filter(found -> found.node().role().runsNomad()));
+                Optional.of(machine).filter(found -> found.node().runs(Agent.CONSUL)),
+                Optional.of(machine).filter(found -> found.node().runs(Agent.NOMAD)));
     }
 
     private static Machine server(Cluster cluster, AgentSystem system) {
@@ -103,9 +117,14 @@ public record TargetAgents(Machine consul, Optional<Machine> nomad) {
                                 + ClusterCommand.nameOption(cluster.name())));
     }
 
+    /** That of Consul first. */
+    List<Machine> machines() {
+        return Stream.concat(consul.stream(), nomad.stream()).toList();
+    }
+
     /** Throws a {@link MachineException} if a machine is down. */
     void requireUp() {
-        for (Machine machine : nomad.isPresent() ? List.of(consul, nomad.get()) : List.of(consul)) {
+        for (Machine machine : machines()) {
             if (!machine.isUp()) {
                 throw new MachineException(
                         machine.node().name(), "its machine is down, so its agents cannot be reached");
@@ -115,7 +134,7 @@ public record TargetAgents(Machine consul, Optional<Machine> nomad) {
 
     /** The agents' local addresses. On DigitalOcean they are valid only until this process ends. */
     public AgentAddresses addresses() {
-        return new AgentAddresses(this, consul.consul(), nomad.flatMap(Machine::nomad));
+        return new AgentAddresses(this, consul.map(Machine::consul), nomad.flatMap(Machine::nomad));
     }
 
     /** The agents' local addresses, valid even after this process has ended. */

@@ -6,9 +6,12 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Access;
 import io.nonet.cluster.BrowserCertificate;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.WebInterfaces;
+import io.nonet.topology.Agent;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,6 +26,8 @@ import picocli.CommandLine.Option;
         },
         footer = {"  ./nonet ui", "  ./nonet ui --password    ask for the password"})
 public final class UiCommand extends ClusterCommand {
+    private static final String PATH = "/ui/";
+
     @Option(
             names = "--password",
             paramLabel = "PASSWORD",
@@ -36,24 +41,32 @@ public final class UiCommand extends ClusterCommand {
     public Integer call() {
         Cluster cluster = context.open(name());
         TargetAgents.AgentAddresses agents = TargetAgents.of(cluster, null).lastingAddresses(context, name());
-        WebInterfaces web = WebInterfaces.at(agents.consul(), agents.nomad().orElseThrow());
+        Map<Agent, URI> web = new EnumMap<>(Agent.class);
+        agents.consul().ifPresent(api -> web.put(Agent.CONSUL, api.resolve(PATH)));
+        agents.nomad().ifPresent(api -> web.put(Agent.NOMAD, api.resolve(PATH)));
         Access access = cluster.directory().read();
         BrowserCertificate certificate = password == null
                 ? BrowserCertificate.of(name(), access)
                 : BrowserCertificate.of(name(), access, String.valueOf(password));
         Path file = cluster.directory().writePkcs12(certificate.file());
         String shown = password == null ? certificate.password() : "(the one you gave)";
-        instructions(name(), web, file, cluster.directory().ca(), shown).forEach(terminal::print);
+        web.forEach((agent, address) -> terminal.print("%-13s%s".formatted(agent.title(), address)));
+        instructions(name(), file, cluster.directory().ca(), shown).forEach(terminal::print);
+        if (cluster.topology().acl()) {
+            terminal.print("");
+            terminal.print("Then sign in with the operator's token, which is the content of this file:");
+            web.keySet()
+                    .forEach(agent -> terminal.print("  %-11s%s"
+                            .formatted(agent.title(), cluster.directory().token(agent))));
+        }
         return ExitCode.OK;
     }
 
-    /** The addresses of the web UIs, and how to import the certificates into a browser. */
-    static List<String> instructions(String cluster, WebInterfaces web, Path file, Path authority, String password) {
+    /** How to import the certificates into a browser. */
+    static List<String> instructions(String cluster, Path file, Path authority, String password) {
         String certificate = HumanText.quote(file.toString());
         String trusted = HumanText.quote(authority.toString());
         return List.of(
-                "Consul       " + web.consul(),
-                "Nomad        " + web.nomad(),
                 "Certificate  " + file,
                 "Password     " + password,
                 "CA           " + authority,

@@ -183,6 +183,45 @@ class ScenarioPlanTest {
         assertThat(again.upgrades()).isEqualTo(first.upgrades());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "partition, --layout single --acl",
+        "node-drain, --layout three --no-consul",
+        "rolling-upgrade, --layout three --plain-api"
+    })
+    void aScenarioRunsOnALayoutThatHasWhatItNeeds(String scenario, String options) {
+        ScenarioPlan plan = plan(scenario, options);
+
+        assertThat(plan.topology().nomadClients()).isEqualTo(plan.topology().nodes());
+        assertThat(plan.topology().acl()).isEqualTo(options.contains("--acl"));
+        assertThat(plan.topology().plainApi()).isEqualTo(options.contains("--plain-api"));
+        assertThat(plan.topology().hasConsul()).isEqualTo(!options.contains("--no-consul"));
+        assertThat(plan(scenario, plan.words()).topology()).isEqualTo(plan.topology());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "node-drain, --layout single, 3 Nomad clients",
+        "batch, --no-consul, Consul",
+        "gossip, --layout three, 3 consul-server",
+        "publishing, --acl, tokens"
+    })
+    void aScenarioThatDoesNotFitSaysWhatItNeeds(String scenario, String options, String need) {
+        assertThatThrownBy(() -> plan(scenario, options))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining(need);
+    }
+
+    @Test
+    void theLayoutOfAFileIsUsedWhereItFits() throws IOException {
+        write("layout: three\nacl: true");
+
+        assertThat(plan("partition", "").topology().nodes()).hasSize(3);
+        assertThat(plan("gossip", "").topology())
+                .isEqualTo(Topology.builder().acl(true).build());
+        assertThat(terminal.said()).contains("gossip").doesNotContain("partition");
+    }
+
     private void write(String yaml) throws IOException {
         Files.writeString(folder.resolve("nonet.yaml"), yaml);
     }

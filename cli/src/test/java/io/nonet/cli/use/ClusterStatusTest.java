@@ -53,7 +53,7 @@ class ClusterStatusTest {
         assertThat(json.path("versions").path("nomad").asText()).isEqualTo("1.6.3, nomad-client-0=1.5.6");
         assertThat(json.path("nodes").path(0).toString())
                 .isEqualTo("{\"name\":\"consul-0\",\"role\":\"consul-server\",\"address\":\"10.64.0.11\",\"up\":true,"
-                        + "\"consul\":{\"url\":\"https://127.0.0.1:1000\",\"leader\":true,\"status\":\"alive\"},"
+                        + "\"runs\":[\"consul-server\"],\"consul\":{\"url\":\"https://127.0.0.1:1000\",\"leader\":true,\"status\":\"alive\"},"
                         + "\"nomad\":null}");
     }
 

@@ -25,6 +25,8 @@ class TargetAgentsTest {
                 .containsEntry("CONSUL_CLIENT_CERT", "/w/operator.pem")
                 .containsEntry("CONSUL_CLIENT_KEY", "/w/operator-key.pem")
                 .containsEntry("CONSUL_TLS_SERVER_NAME", "server.east.consul")
+                .containsEntry("CONSUL_HTTP_TOKEN", "of-consul")
+                .containsEntry("NOMAD_TOKEN", "of-nomad")
                 .containsEntry("NOMAD_ADDR", "https://127.0.0.1:1001")
                 .containsEntry("NOMAD_TLS_SERVER_NAME", "server.eu.nomad");
     }
@@ -47,9 +49,9 @@ class TargetAgentsTest {
     }
 
     private static Map<String, String> variables(String consul, Optional<String> nomad) {
-        return new TargetAgents(machine(consul), nomad.map(TargetAgentsTest::machine))
+        return new TargetAgents(Optional.of(machine(consul)), nomad.map(TargetAgentsTest::machine))
                 .addresses()
-                .variables(TOPOLOGY, new ClusterDirectory(Path.of("/w")));
+                .variables(TOPOLOGY, new ClusterDirectory(Path.of("/w")), agent -> Optional.of("of-" + agent.label()));
     }
 
     private static TestingMachine machine(String node) {

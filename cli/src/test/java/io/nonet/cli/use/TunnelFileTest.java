@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TunnelFileTest {
-    private static final URI CONSUL = URI.create("https://127.0.0.1:1000");
+    private static final Optional<URI> CONSUL = Optional.of(URI.create("https://127.0.0.1:1000"));
     private static final URI NOMAD = URI.create("https://127.0.0.1:1001");
 
     @TempDir
@@ -78,7 +78,7 @@ class TunnelFileTest {
                 .contains(new TunnelFile.Tunnels(
                         29655,
                         Instant.parse("2026-12-18T03:34:47.480Z"),
-                        URI.create("https://127.0.0.1:40001"),
+                        Optional.of(URI.create("https://127.0.0.1:40001")),
                         Optional.of(URI.create("https://127.0.0.1:40002"))));
     }
 

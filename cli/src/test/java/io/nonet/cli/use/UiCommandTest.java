@@ -18,11 +18,11 @@ class UiCommandTest {
     private static final Machine NOMAD = machine(TOPOLOGY.nomadServers().get(0), 32000);
 
     @Test
-    void printsTheAddressesOfBothUis() {
+    void printsThePasswordAndKnowsTheAddressesOfBothUis() {
         WebInterfaces web = WebInterfaces.of(CONSUL, NOMAD);
 
-        assertThat(UiCommand.instructions("blue", web, Path.of("/a/operator.p12"), Path.of("/a/ca.pem"), "secret"))
-                .contains("Consul       " + web.consul(), "Nomad        " + web.nomad(), "Password     secret")
+        assertThat(UiCommand.instructions("blue", Path.of("/a/operator.p12"), Path.of("/a/ca.pem"), "secret"))
+                .contains("Password     secret")
                 .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(web.consul()).isEqualTo(URI.create(CONSUL.consul() + "/ui/"));
         assertThat(web.nomad()).isEqualTo(URI.create(NOMAD.nomad().orElseThrow() + "/ui/"));

@@ -41,8 +41,9 @@ public record MachineSetUp(Programs programs) {
             "haproxy",
             "nginx-light");
 
-    /** More packages, only for machines with a Docker engine. */
-    static final List<String> ENGINE_PACKAGES = List.of("iptables", "docker.io", "containernetworking-plugins");
+    /** More packages, only for machines that run tasks. */
+    static final List<String> ENGINE_PACKAGES =
+            List.of("iptables", "docker.io", "containernetworking-plugins", "dnsmasq-base");
 
     /** A new droplet may install upgrades for some minutes. */
     private static final Duration FIRST_BOOT_LIMIT = Duration.ofMinutes(10);

@@ -58,6 +58,15 @@ public final class ConsulClient {
         return new ConsulClient(api.reportingMissingFields(() -> "Consul " + version.get(), listener));
     }
 
+    /**
+     * The same client with the secret of an ACL token.
+     *
+     * @param secret empty to send no token
+     */
+    public ConsulClient withToken(String secret) {
+        return new ConsulClient(api.withHeader("X-Consul-Token", secret));
+    }
+
     private static HttpApi named(HttpApi api) {
         return api.reportingMissingFields(() -> "Consul", failure -> {});
     }
@@ -69,6 +78,10 @@ public final class ConsulClient {
 
     public ConsulStatus status() {
         return new ConsulStatus(api);
+    }
+
+    public ConsulAcl acl() {
+        return new ConsulAcl(api);
     }
 
     public ConsulAgent agent() {

@@ -63,6 +63,15 @@ public final class NomadClient {
         return new NomadClient(api.reportingMissingFields(() -> "Nomad " + version.get(), listener));
     }
 
+    /**
+     * The same client with the secret of an ACL token.
+     *
+     * @param secret empty to send no token
+     */
+    public NomadClient withToken(String secret) {
+        return new NomadClient(api.withHeader("X-Nomad-Token", secret));
+    }
+
     private static HttpApi named(HttpApi api) {
         return api.reportingMissingFields(() -> "Nomad", failure -> {});
     }
@@ -74,6 +83,10 @@ public final class NomadClient {
 
     public NomadStatus status() {
         return new NomadStatus(api);
+    }
+
+    public NomadAcl acl() {
+        return new NomadAcl(api);
     }
 
     public NomadAgent agent() {

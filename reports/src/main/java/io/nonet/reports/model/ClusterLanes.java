@@ -48,8 +48,11 @@ final class ClusterLanes {
         if (seen instanceof RunStarted started) {
             for (RunStarted.Node node : started.nodes()) {
                 nodeLane(node.name());
-                nodeLane(node.name() + "/consul");
-                if (node.role().startsWith("nomad")) {
+                if (started.versions().containsKey("consul")
+                        || !started.versions().containsKey("nomad")) {
+                    nodeLane(node.name() + "/consul");
+                }
+                if (node.role().matches("nomad.*|servers.*|.*\\+client")) {
                     nodeLane(node.name() + "/nomad");
                 }
             }

@@ -44,13 +44,15 @@
     line.append(tools);
     return line;
   };
+  const hasConsul = node => node.runs.some(name => name.startsWith('consul'));
   const card = (node, running) => {
     const box = make('article', '', node.up ? 'card' : 'card off');
     const head = make('div', '', 'agent');
     const tools = make('span', '', 'do');
     tools.append(button('Cut off', { action: 'isolate', node: node.name }), button('Power off', { action: 'power-off', node: node.name }));
     head.append(make('h3', node.name), make('span', node.up ? '' : 'powered off', 'unwell'), tools);
-    box.append(head, agent(node.name, 'consul', node.consul));
+    box.append(head);
+    if (hasConsul(node)) { box.append(agent(node.name, 'consul', node.consul)); }
     if (node.role !== 'consul-server') { box.append(agent(node.name, 'nomad', node.nomad)); }
     if (node.role === 'nomad-client') { box.append(make('div', `${running} running`, 'count')); }
     return box;
@@ -76,6 +78,7 @@
     at('head').className = `verdict ${known ? (state.ready ? 'v-passed' : 'v-failed') : ''}`;
     at('problems').textContent = state.problems.join('\n');
     at('consul-leader').textContent = leader(state, 'consul');
+    ['consul-leader', 'members'].forEach(id => { at(id).parentElement.style.display = state.nodes.length && !state.nodes.some(hasConsul) ? 'none' : ''; });
     at('nomad-leader').textContent = leader(state, 'nomad');
     at('members').textContent = `${state.nodes.filter(node => node.consul && node.consul.status === 'alive').length} of ${state.nodes.length} alive`;
     const running = state.allocations.filter(each => each.status === 'running');

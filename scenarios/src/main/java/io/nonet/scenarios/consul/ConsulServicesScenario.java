@@ -156,14 +156,16 @@ public record ConsulServicesScenario(Cluster cluster, Story story) implements Cl
                 .register(ServiceRegistration.of(SERVICE, port).withCheck(check));
     }
 
-    /** Asks the agents of a Consul server, a Nomad server and a client. */
+    /** Asks the agents of a Consul server, a Nomad server and a client. With ACLs only clients have a token for DNS. */
     private void checkDns(List<NodeSpec> nodes, List<Integer> ports) {
         List<String> addresses =
                 nodes.stream().map(node -> cluster.machine(node).address()).toList();
-        for (NodeSpec asked : List.of(
-                cluster.topology().consulServers().get(0),
-                cluster.topology().nomadServers().get(0),
-                clients().get(0))) {
+        for (NodeSpec asked : cluster.topology().acl()
+                ? clients()
+                : List.of(
+                        cluster.topology().consulServers().get(0),
+                        cluster.topology().nomadServers().get(0),
+                        clients().get(0))) {
             Dns dns = new Dns(cluster.machine(asked));
             await("DNS of " + asked.name(), AgentsView.KNOWN_TO_SERVERS).untilAsserted(() -> {
                 assertThat(dns.addresses(SERVICE).addresses())

@@ -2,6 +2,7 @@ package io.nonet.scenarios.internal;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
+import io.nonet.topology.Driver;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,7 +23,7 @@ public final class ProgramImage {
     /** Gives each client's Docker engine an image with these programs, by their paths. */
     public static void load(Cluster cluster, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
-        Parallel.forEach(cluster.topology().nomadClients(), client -> cluster.machine(client)
+        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
                 .run(Duration.ofMinutes(1), "cannot make the image " + image, command));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
@@ -33,20 +34,24 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
 
     /** One for each type, driver, kind of network and provider of services that these jobs use together. */
     public static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
+        Set<Driver> offered = topology.nomadClients().stream()
+                .flatMap(client -> topology.drivers(client).stream())
+                .collect(Collectors.toSet());
         Set<SoundJob> found = new LinkedHashSet<>();
         for (JobSpec job : jobs) {
             for (JsonNode group : JobParts.groups(job)) {
                 List<String> used = group.path("Tasks").findValuesAsText("Driver");
-                List<Driver> drivers = topology.drivers().stream()
+                List<Driver> drivers = offered.stream()
                         .filter(driver -> used.contains(driver.label()))
                         .sorted()
                         .toList();
                 boolean inBridge =
                         group.path("Networks").findValuesAsText("Mode").contains("bridge");
-                boolean inNomad = JobService.inNomad(job).stream()
-                        .anyMatch(service -> service.group().equals(text(group, "Name")));
+                boolean inNomad = !topology.hasConsul()
+                        || JobService.inNomad(job).stream()
+                                .anyMatch(service -> service.group().equals(text(group, "Name")));
                 // The group may use only drivers that the user's configuration has added.
-                for (Driver driver : drivers.isEmpty() ? List.of(Collections.max(topology.drivers())) : drivers) {
+                for (Driver driver : drivers.isEmpty() ? List.of(Collections.max(offered)) : drivers) {
                     found.add(new SoundJob(driver, job.type().equals("system"), inBridge, inNomad));
                 }
             }
@@ -69,7 +74,8 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
     }
 
     JobFile file(Topology topology) {
-        String ofService = """
+        String ofService =
+                """
                     count = %d
                     migrate {
                       min_healthy_time = "1s"
@@ -82,7 +88,7 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                 constraint {
                       distinct_hosts = true
                     }
-                """.formatted(Math.min(2, topology.nomadClients().size()));
+                """.formatted(Math.min(2, topology.nomadClients(driver).size()));
         // Without a deployment only the stagger keeps the instances of a system job from stopping together.
         String update = isSystem && !VersionFacts.SYSTEM_DEPLOYMENTS.holdsIn(topology)
                 ? "stagger = \"%s\"".formatted(driver == Driver.EXEC ? "40s" : "10s")
@@ -90,13 +96,16 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
         // A container's bridge ends with the Docker engine, and only a new allocation gets another.
         // Other tasks get enough attempts to outlast a restart of the engine.
         String attempts = driver == Driver.DOCKER && inBridge ? "0" : "60";
+        boolean hasPools = topology.nomadClients().stream()
+                .anyMatch(client -> client.client().pool().isPresent());
         String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
         return new JobFile(
                 name() + ".nomad",
                 JobFile.shipped("sound")
                         .hcl()
                         .replace("@name", name())
-                        .replace("@datacenter", topology.datacenter())
+                        .replace("@datacenter", String.join("\", \"", topology.datacenters()))
+                        .replace("@pool", hasPools ? "node_pool = \"all\"" : "")
                         .replace("@type", isSystem ? "system" : "service")
                         .replace("@update", update)
                         .replace("@placement", isSystem ? "" : ofService)

@@ -8,6 +8,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * marks that they write to Consul, not by Nomad's reports.
  */
 @NonetTest(config = "/topologies/three-clients.yaml", moreServers = true)
+@Needs(usualClients = true, consul = true)
 @Scenario(name = "batch", summary = "Every kind of batch job runs as often as its job file says.", typicalSeconds = 50)
 public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
     /** Long enough to see a run too many: twice the interval of the periodic job. */

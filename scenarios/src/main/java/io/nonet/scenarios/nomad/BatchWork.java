@@ -10,6 +10,7 @@ import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Jobs;
+import io.nonet.cluster.internal.TaskTokens;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
@@ -32,6 +33,17 @@ interface BatchWork extends ClusterStory {
 
     /** The units of work of the job {@code batch}. */
     List<String> UNITS = List.of("0", "1", "2", "3", "4", "5");
+
+    /** One of the jobs in this artifact, which may write its marks. */
+    @Override
+    default JobSpec shipped(String job) {
+        return TaskTokens.writing(
+                Marks.Mark.KEYS,
+                ClusterStory.super.shipped(job),
+                cluster().topology(),
+                cluster().consul(),
+                cluster().timeline());
+    }
 
     /** One of the jobs in this artifact, whose units of work each take this long. */
     default JobSpec withUnitsOf(String job, Duration each) {

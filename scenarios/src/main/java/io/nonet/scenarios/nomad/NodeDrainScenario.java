@@ -8,17 +8,23 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.SoundJob;
 import io.nonet.scenarios.internal.Task;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.Instances;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.LongRequests;
 import io.nonet.scenarios.workload.LongRequests.Ended;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadStory;
+import io.nonet.topology.Driver;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,10 +41,11 @@ import org.junit.jupiter.api.Test;
  * or is stopped and, on versions that do that, repeated. System jobs stay, or stop last, as requested.
  */
 @NonetTest
+@Needs(usualClients = true)
 @Scenario(
         name = "node-drain",
         summary = "A drain moves tasks to other clients, and no request fails.",
-        typicalSeconds = 140)
+        typicalSeconds = 160)
 public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWork {
     /** Two for each client, so that moving one at a time differs from moving all at once. */
     private static final int COUNT = 6;
@@ -65,6 +72,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Test
     @DisplayName("a drain moves a service one allocation at a time")
     @Tag("smoke")
+    @Needs(consul = true)
     public void aServiceMovesOneByOneAndNoRequestFails() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(SLOW_START), COUNT);
@@ -84,6 +92,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     @Test
     @DisplayName("two drains at once still move one allocation at a time")
+    @Needs(consul = true)
     void twoClientsAreLeftOneAllocationAtATime() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
             RunningJob web = workload.runWithCount("web", COUNT);
@@ -102,6 +111,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     @Test
     @DisplayName("batch work that fits the deadline finishes before the drain ends")
+    @Needs(consul = true)
     void workThatWasBegunIsFinishedBeforeTheDeadline() {
         RunningJob batch = runBatchAndAwaitUnits(Duration.ofSeconds(6));
         Drain drain = drain(0, DrainSpec.within(LATE_DEADLINE));
@@ -118,6 +128,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     @Test
     @DisplayName("batch work that exceeds the deadline is stopped, and redone where Nomad does that")
+    @Needs(consul = true)
     void workThatTakesLongerThanTheDeadlineIsDoneElsewhere() {
         RunningJob batch = runBatchAndAwaitUnits(LONG_UNITS);
         Drain drain = drain(0, DrainSpec.within(Duration.ofSeconds(2)));
@@ -148,6 +159,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     @Test
     @DisplayName("a forced drain stops everything at once")
+    @Needs(consul = true)
     void aForcedDrainStopsAllAtOnceAndAllComesBack() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(SLOW_START), COUNT);
@@ -171,6 +183,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
 
     @Test
     @DisplayName("a service that cannot move in time is stopped at the deadline")
+    @Needs(consul = true)
     void aServiceThatCannotMoveInTimeIsStoppedAtTheDeadline() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(TOO_SLOW_START), COUNT);
@@ -194,6 +207,17 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
                 awaitForcedMove(workload, web, drain, traffic);
             }
         }
+    }
+
+    @Test
+    @DisplayName("a drain moves a service that Nomad itself lists, and no request fails")
+    void aServiceWithoutConsulMoves() {
+        JobFile job = new SoundJob(Driver.RAW_EXEC, false, false, true).prepare(cluster);
+        Trial.of(job)
+                .against(Disturbance.DRAINED_CLIENT)
+                .withoutControl()
+                .run(cluster)
+                .requireSurvived();
     }
 
     /** Waits for the end of a drain that stops a service without care. Checks that nothing of it is left, and that the job recovers. */

@@ -8,6 +8,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Test;
  * service has a single instance, failures are counted but allowed: Nomad stops it before the replacement runs.
  */
 @NonetTest
+@Needs(clients = 2, consul = true)
 @Scenario(
         name = "own-job",
         summary = "Your own job (--job FILE) survives a kill and a drain, or completes.",

@@ -7,6 +7,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rolls out good and bad versions of a service. No request may fail, and at most one instance may be missing. */
 @NonetTest
+@Needs(usualClients = true, consul = true)
 @Scenario(
         name = "rolling-update",
         summary = "A new version is rolled out or reverted, and no request fails.",

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 @Scenario(
         name = "publishing",
         summary = "HAProxy, nginx and Fabio lose no request during updates and drains.",
-        typicalSeconds = 110)
+        typicalSeconds = 110,
+        notWithAcl = "its load balancers have no tokens")
 public record PublishingScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String SERVICE = "web";
     /** The count in the job file. */

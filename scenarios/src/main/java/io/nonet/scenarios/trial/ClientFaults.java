@@ -1,7 +1,6 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.chaos.Fault;
-import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
@@ -26,7 +25,7 @@ final class ClientFaults {
     private ClientFaults() {}
 
     static void powerOff(Stage stage) {
-        untilReplaced(stage, client -> new MachineFault(client.name()), stage::awaitRequestsWithout);
+        untilReplaced(stage, stage::powerCut, stage::awaitRequestsWithout);
     }
 
     static void isolate(Stage stage) {
@@ -42,6 +41,7 @@ final class ClientFaults {
 
     private static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<NodeSpec> onceReplaced) {
         NodeSpec client = stage.pickClient(any -> true);
+        LeaderFaults.moveNomadsLeaderFrom(stage, client);
         // A leader that has never heard from a client waits minutes for it.
         stage.story.await(
                 "wait for a heartbeat of " + client.name(),

@@ -11,6 +11,7 @@ import io.nonet.scenarios.trial.Probe.Call;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.topology.NodeSpec;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -184,5 +185,10 @@ final class Clients implements AutoCloseable {
                 closeRest();
             }
         }
+    }
+
+    /** Call it before a node loses power: requests may be relayed by it. */
+    void leave(NodeSpec node) {
+        relay.leave(cluster, node);
     }
 }

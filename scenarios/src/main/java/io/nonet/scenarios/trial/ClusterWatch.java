@@ -53,6 +53,9 @@ final class ClusterWatch implements AutoCloseable {
                     .filter(node -> readyClients.contains(node.id()) && !node.isReady())
                     .filter(node -> !isDisturbed.test(node.name()))
                     .forEach(node -> saw("Nomad gave up " + node.name() + ", which Nonet did not disturb"));
+            if (!cluster.topology().hasConsul()) {
+                return;
+            }
             cluster.consul().health().service("nomad-client").stream()
                     .flatMap(instance -> instance.checks().stream())
                     .filter(check -> check.checkId().equals("serfHealth") && !check.isPassing())

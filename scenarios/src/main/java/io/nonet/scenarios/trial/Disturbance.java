@@ -1,9 +1,13 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -63,6 +67,34 @@ public enum Disturbance {
     /** For example {@code killed-task}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
+    public Optional<String> lackIn(Topology topology) {
+        return switch (this) {
+            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT ->
+                lack(topology, Role.NOMAD_CLIENT, 2).or(() -> quorumLost(topology));
+            case LOST_CONSUL_AGENT, LOST_DATAGRAMS ->
+                topology.hasConsul() ? quorumLost(topology) : Optional.of("Consul");
+            case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK ->
+                topology.hasConsul() ? lack(topology, Role.CONSUL_SERVER, 3) : Optional.of("Consul");
+            case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
+            case KILLED_TASK, ROLLING_UPDATE, RESTARTED_DOCKER -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> lack(Topology topology, Role role, int least) {
+        return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
+    }
+
+    /** A fault of a client must not hit the only server. */
+    private Optional<String> quorumLost(Topology topology) {
+        return topology.agents().stream()
+                .map(Agent::servers)
+                .filter(role -> this != DRAINED_CLIENT
+                        && topology.nomadClients().stream().anyMatch(client -> client.is(role)))
+                .flatMap(role -> lack(topology, role, 3).stream())
+                .findFirst();
     }
 
     /** Whether these groups have anything that it affects. */

@@ -99,7 +99,9 @@ final class Jobs {
 
     /** A sentence for each service that these groups look up, and that neither a job nor the cluster provides now. */
     List<String> missingServices(List<Group> asking) {
-        Set<String> inConsul = cluster.consul().catalog().services().keySet();
+        Set<String> inConsul = cluster.topology().hasConsul()
+                ? cluster.consul().catalog().services().keySet()
+                : Set.of();
         List<JobService> provided =
                 groups().stream().flatMap(group -> group.services.stream()).toList();
         return asking.stream()

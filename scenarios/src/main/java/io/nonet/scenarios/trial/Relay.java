@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.SideContainer;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -17,34 +18,41 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens TCP connections from the host to any address on the cluster's network. Its other end, {@code relay.pl}, runs in a container beside
- * the cluster, or on the first Consul server where there are no such containers.
+ * the cluster, or on the first node where there are no such containers.
  */
 final class Relay implements AutoCloseable {
     private static final int PORT = 3100;
     private static final String SCRIPT = "/run/nonet-relay.pl";
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private final InetSocketAddress address;
-    private final Runnable stop;
+    private volatile InetSocketAddress address;
+    private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+    /** The node that it runs on; empty if it is beside the cluster. */
+    private Optional<NodeSpec> host = Optional.empty();
+
+    private int connections;
 
     Relay(InetSocketAddress address, Runnable stop) {
         this.address = address;
-        this.stop = stop;
+        stops.add(stop);
     }
 
     /** @param connections how many may be open at once */
     static Relay start(Cluster cluster, int connections) {
-        List<MachineFile> files = List.of(new MachineFile(SCRIPT, Scripts.text("relay.pl"), 0644));
-        String workers = Integer.toString(connections);
-        Machine machine = cluster.machine(cluster.topology().consulServers().get(0));
+        Machine machine = cluster.machine(cluster.topology().nodes().get(0));
         Optional<InetSocketAddress> loopback = machine.loopback(PORT);
         if (loopback.isEmpty()) {
             SideContainer container = SideContainer.start(
-                    cluster, "relay", files, List.of("perl", SCRIPT, "0.0.0.0:" + PORT, workers), PORT);
+                    cluster,
+                    "relay",
+                    files(),
+                    List.of("perl", SCRIPT, "0.0.0.0:" + PORT, Integer.toString(connections)),
+                    PORT);
             try {
                 return new Relay(container.address(PORT), container::close);
             } catch (RuntimeException | Error e) {
@@ -52,14 +60,37 @@ final class Relay implements AutoCloseable {
                 throw e;
             }
         }
+        Relay relay = new Relay(loopback.get(), () -> {});
+        relay.connections = connections;
+        relay.runOn(machine);
+        return relay;
+    }
+
+    private static List<MachineFile> files() {
+        return List.of(new MachineFile(SCRIPT, Scripts.text("relay.pl"), 0644));
+    }
+
+    private void runOn(Machine machine) {
         Runnable stop = () -> machine.exec(LIMIT, List.of("pkill", "-KILL", "-f", "^perl " + SCRIPT));
         // An earlier process may have left one.
         stop.run();
-        machine.write(files);
-        String start =
-                "setsid --fork perl " + SCRIPT + " 127.0.0.1:" + PORT + " " + workers + " </dev/null >/dev/null 2>&1";
+        machine.write(files());
+        String start = "setsid --fork perl " + SCRIPT + " 127.0.0.1:" + PORT + " " + connections
+                + " </dev/null >/dev/null 2>&1; /usr/local/lib/nonet/wait-for port " + PORT;
         machine.run(LIMIT, "cannot start the relay", List.of("sh", "-c", start));
-        return new Relay(loopback.get(), stop);
+        stops.add(stop);
+        host = Optional.of(machine.node());
+        address = machine.loopback(PORT).orElseThrow();
+    }
+
+    /** Opens new connections through another node if the relay runs on this one, which is about to lose power. */
+    void leave(Cluster cluster, NodeSpec node) {
+        if (host.equals(Optional.of(node))) {
+            cluster.machines().stream()
+                    .filter(other -> !other.node().equals(node))
+                    .findFirst()
+                    .ifPresent(this::runOn);
+        }
     }
 
     /** Whether the relay takes connections. */
@@ -110,7 +141,7 @@ final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        stop.run();
+        stops.forEach(Runnable::run);
     }
 
     /** The relay itself does not work, which says nothing about the service. */

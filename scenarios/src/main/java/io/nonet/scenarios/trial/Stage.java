@@ -3,6 +3,7 @@ package io.nonet.scenarios.trial;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
@@ -10,6 +11,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,7 +132,16 @@ final class Stage {
     /** From now on, trouble with this node is the disturbance's doing. Returns the node. */
     NodeSpec disturbs(NodeSpec node) {
         setup.disturbed().add(node.name());
+        if (node.is(Role.NOMAD_CLIENT)) {
+            cluster.askServersOtherThan(node);
+        }
         return node;
+    }
+
+    /** A fault that cuts a client's power, without taking Nonet's own clients with it. */
+    Fault powerCut(NodeSpec client) {
+        setup.clients().leave(client);
+        return new MachineFault(client.name());
     }
 
     /** Records what shows that the disturbance took effect. From now on the user's check runs. */

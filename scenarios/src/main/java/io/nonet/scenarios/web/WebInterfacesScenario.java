@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 @Scenario(
         name = "web-interfaces",
         summary = "Both web UIs show the cluster, but only to browsers with a certificate.",
-        typicalSeconds = 25)
+        typicalSeconds = 25,
+        notWithAcl = "its browser does not sign in")
 public record WebInterfacesScenario(Cluster cluster, Story story, RunFolder folder) implements ClusterStory {
     /** Name and health of each node in Consul's list, or in the table that replaces it in newer versions. */
     private static final String CONSUL_NODES = """

@@ -68,7 +68,7 @@ public final class ForwardProxy implements AutoCloseable {
     }
 
     private static ForwardProxy start(Cluster cluster, int number) {
-        Machine machine = cluster.machine(cluster.topology().consulServers().get(0));
+        Machine machine = cluster.machine(cluster.topology().nodes().get(0));
         Optional<InetSocketAddress> loopback = machine.loopback(PORT + number);
         if (loopback.isPresent()) {
             return new ForwardProxy(number, loopback.get(), Nginx.startOn(machine, PORT + number, SERVER));

@@ -13,6 +13,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -66,7 +67,7 @@ final class JobImages {
         users.forEach(
                 (image, user) -> provideImage(cluster, image, user).ifPresent(copy -> copies.put(image.name(), copy)));
         if (JobParts.groups(spec).stream().anyMatch(JobImages::needsPause)) {
-            Parallel.forEach(cluster.topology().nomadClients(), client -> cluster.machine(client)
+            Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
                     .run(PULL_TIMEOUT, "cannot build the pause image", List.of("bash", "-c", MAKE_PAUSE)));
         }
         return copies.isEmpty() ? spec : spec.with(job -> useCopies(job, copies));
@@ -90,7 +91,7 @@ final class JobImages {
 
     /** The name of the copy, if the job must use another name than the image's own. */
     private static Optional<String> provideImage(Cluster cluster, TaskImage image, String user) {
-        List<NodeSpec> clients = cluster.topology().nomadClients();
+        List<NodeSpec> clients = cluster.topology().nomadClients(Driver.DOCKER);
         List<NodeSpec> without = clients.stream()
                 .filter(client -> image.alwaysPulled() || !hasImage(cluster.machine(client), image.name()))
                 .toList();

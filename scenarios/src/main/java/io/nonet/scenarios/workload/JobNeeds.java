@@ -14,7 +14,9 @@ import io.nonet.cluster.Service;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,11 @@ public record JobNeeds(
     /** Debian's Docker engine reads its proxy from the environment only. */
     private static final String USE_PROXY = """
             grep -q "$1" /etc/service/dockerd/run || sed -i "2i [ ! -e $1 ] || . $1" /etc/service/dockerd/run
+            """;
+
+    /** Adds the login to Nonet's own configuration: in a second file it would replace all other settings of the driver. */
+    private static final String USE_LOGIN = """
+            grep -qF "$1" "$2" || sed -i 's|^ *"allow_privileged"|"auth": {"config": "'"$1"'"}, &|' "$2"
             """;
 
     /** @throws JobFileException if the name of a host volume has other characters than allowed */
@@ -151,7 +158,7 @@ public record JobNeeds(
                 && !cluster.nomad().namespaces().list().contains(namespace)) {
             cluster.nomad().namespaces().create(namespace);
         }
-        consulKeys.forEach(cluster.consul().kv()::put);
+        consulKeys.forEach((key, value) -> cluster.consul().kv().put(key, value));
         nomadVariables.forEach(cluster.nomad().inNamespace(namespace).variables()::put);
     }
 
@@ -160,7 +167,7 @@ public record JobNeeds(
         String settingsId = UUID.randomUUID().toString();
         List<MachineFile> files = settings(settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        Parallel.forEach(clients, client -> configure(cluster.machine(client), files));
+        Parallel.forEach(clients, client -> configure(cluster.topology(), cluster.machine(client), files));
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
     }
@@ -168,17 +175,25 @@ public record JobNeeds(
     private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {
         return cluster.nomad().nodes().current(client.name()).stream()
                 .filter(NodeStub::isReady)
-                .filter(node ->
-                        cluster.topology().drivers().stream().map(Driver::label).allMatch(node::hasHealthyDriver))
+                .filter(node -> cluster.topology().drivers(cluster.topology().node(node.name())).stream()
+                        .map(Driver::label)
+                        .allMatch(node::hasHealthyDriver))
                 .map(NodeStub::id)
                 .flatMap(id -> cluster.nomad().nodes().read(id).stream())
                 .anyMatch(node -> settingsId.equals(node.meta().get(SETTINGS_ID)));
     }
 
-    private void configure(Machine machine, List<MachineFile> files) {
+    private void configure(Topology topology, Machine machine, List<MachineFile> files) {
         hostVolumes.forEach((name, folder) -> copyFolder(machine, VOLUMES + name, folder));
         machine.write(files);
-        if (registry.isGiven()) {
+        if (registry.isGiven() && topology.drivers(machine.node()).contains(Driver.DOCKER)) {
+            if (registry.login().isPresent()) {
+
+                machine.run(
+                        TIMEOUT,
+                        "cannot give Nomad the registry login",
+                        List.of("sh", "-c", USE_LOGIN, "sh", LOGIN, NodeFiles.NOMAD));
+            }
             List<String> useProxy = List.of("sh", "-c", USE_PROXY, "sh", PROXY);
             machine.run(TIMEOUT, "cannot set the proxy of the Docker engine", useProxy);
             machine.services().restart(Service.DOCKERD);
@@ -209,10 +224,7 @@ public record JobNeeds(
             agent.append("  host_volume \"%s\" { path = \"%s\" }\n".formatted(name, VOLUMES + name));
         }
         agent.append("}\n");
-        registry.login().ifPresent(login -> {
-            files.add(new MachineFile(LOGIN, ValuesFile.text(login), 0600));
-            agent.append("plugin \"docker\" { config { auth { config = \"%s\" } } }\n".formatted(LOGIN));
-        });
+        registry.login().ifPresent(login -> files.add(new MachineFile(LOGIN, ValuesFile.text(login), 0600)));
         registry.mirror().ifPresent(mirror -> {
             ObjectNode engine = Json.object();
             engine.putArray("registry-mirrors").add(mirror);

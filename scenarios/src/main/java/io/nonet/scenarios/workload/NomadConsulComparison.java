@@ -119,10 +119,12 @@ public class NomadConsulComparison implements AutoCloseable {
         Set<String> ready =
                 nodes.stream().filter(NodeStub::isReady).map(NodeStub::name).collect(toSet());
         List<ServiceInstance> instances = tasksServices(cluster);
-        Set<String> alive = cluster.consul().agent().members().stream()
-                .filter(Member::isAlive)
-                .map(Member::name)
-                .collect(toSet());
+        Set<String> alive = !cluster.topology().hasConsul()
+                ? Set.of()
+                : cluster.consul().agent().members().stream()
+                        .filter(Member::isAlive)
+                        .map(Member::name)
+                        .collect(toSet());
         recordChanges(allocations, nodes, nomad.deployments().list());
         updateAges(new NomadConsulSnapshot(allocations, registered, ready, alive, instances).mismatches(), nanos);
         compared += instances.size();
@@ -174,6 +176,9 @@ public class NomadConsulComparison implements AutoCloseable {
 
     /** All instances in Consul, without the agents' own services. */
     static List<ServiceInstance> tasksServices(Cluster cluster) {
+        if (!cluster.topology().hasConsul()) {
+            return List.of();
+        }
         ConsulClient consul = cluster.consul();
         return consul.catalog().services().keySet().stream()
                 .filter(service -> !AgentSystem.OWN_SERVICES.contains(service))

@@ -96,6 +96,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
 
     private static PlannedJob plan(Cluster cluster, JobFile file, JobSpec given) {
         requireSupported(file, given);
+        requireConsul(cluster.topology(), file, given);
         requireDrivers(cluster, file, given);
         JobSpec spec = fitToVersion(cluster.topology(), file, given, new Story(cluster.timeline())::warn);
         file.needs().setUp(cluster, spec.namespace());
@@ -187,6 +188,16 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         if (!found.isEmpty()) {
             throw new JobFileException(file.name() + ": job " + spec.id()
                     + " uses features that Nonet does not support:\n  - " + String.join("\n  - ", found));
+        }
+    }
+
+    /** Nomad itself would only name a constraint on Consul's version, which is not in the file. */
+    static void requireConsul(Topology topology, JobFile file, JobSpec spec) {
+        List<JobService> services = JobService.allInConsul(spec);
+        if (!topology.hasConsul() && !services.isEmpty()) {
+            throw new JobFileException(
+                    file.name() + ": " + services.get(0) + " registers in Consul, which this cluster lacks"
+                            + "\n  What to do: launch the cluster with Consul, or give the service provider = \"nomad\"");
         }
     }
 

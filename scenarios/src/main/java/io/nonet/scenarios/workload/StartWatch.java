@@ -117,7 +117,8 @@ public final class StartWatch {
 
     private boolean exists(MatchResult data) {
         return "kv".equals(data.group(1))
-                ? job.cluster().consul().kv().get(data.group(2)).isPresent()
+                ? job.cluster().topology().hasConsul()
+                        && job.cluster().consul().kv().get(data.group(2)).isPresent()
                 : job.nomad().variables().read(data.group(2)).isPresent();
     }
 

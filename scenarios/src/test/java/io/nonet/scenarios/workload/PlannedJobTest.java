@@ -11,6 +11,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.Placement;
+import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,22 @@ class PlannedJobTest {
                 .isInstanceOf(JobFileException.class)
                 .hasMessageStartingWith("my.nomad: job shop uses features that Nonet does not support:\n  - ")
                 .hasMessageContaining(words);
+    }
+
+    @Test
+    void refusesOnlyConsulServicesOnAClusterWithoutConsul() {
+        JobFile file = new JobFile("my.nomad", "");
+        Topology nomadAlone = Topology.nineNodes().toBuilder().consul(false).build();
+        JobSpec inConsul = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'www'}]}");
+        JobSpec inNomad = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'www', 'Provider': 'nomad'}]}");
+
+        assertThatThrownBy(() -> PlannedJob.requireConsul(nomadAlone, file, inConsul))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("www");
+        assertThatCode(() -> PlannedJob.requireConsul(nomadAlone, file, inNomad))
+                .doesNotThrowAnyException();
+        assertThatCode(() -> PlannedJob.requireConsul(Topology.nineNodes(), file, inConsul))
+                .doesNotThrowAnyException();
     }
 
     @Test

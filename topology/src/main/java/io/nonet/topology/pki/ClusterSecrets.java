@@ -20,13 +20,15 @@ import java.util.Map;
  * @param operator certificate and key for commands and tests that talk to the cluster
  * @param consulGossipKey 32 random bytes, Base64
  * @param nomadGossipKey likewise
+ * @param tokens the secrets of the ACL tokens, by name; empty without ACLs
  */
 public record ClusterSecrets(
         String caCertificatePem,
         Map<String, Identity> byNode,
         Identity operator,
         String consulGossipKey,
-        String nomadGossipKey) {
+        String nomadGossipKey,
+        Map<String, String> tokens) {
 
     /** The default lifetime of certificates: enough for a run over a long weekend, short in case a key leaks. */
     public static final Duration DEFAULT_LIFETIME = Duration.ofDays(3);
@@ -37,6 +39,17 @@ public record ClusterSecrets(
         requireNonNull(operator, "operator");
         requireNonNull(consulGossipKey, "consulGossipKey");
         requireNonNull(nomadGossipKey, "nomadGossipKey");
+        tokens = Map.copyOf(tokens);
+    }
+
+    /** The secrets of a cluster without ACLs. */
+    public ClusterSecrets(
+            String caCertificatePem,
+            Map<String, Identity> byNode,
+            Identity operator,
+            String consulGossipKey,
+            String nomadGossipKey) {
+        this(caCertificatePem, byNode, operator, consulGossipKey, nomadGossipKey, Map.of());
     }
 
     /**

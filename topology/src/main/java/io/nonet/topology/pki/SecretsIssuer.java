@@ -6,6 +6,8 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.TokenNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,6 +27,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -99,7 +102,7 @@ public final class SecretsIssuer {
     }
 
     /**
-     * Creates a certificate and key for every node; each call gives new ones.
+     * Creates a certificate and key for every node, and the ACL tokens; each call gives new ones.
      *
      * @throws TopologyException if a node has no address
      */
@@ -108,22 +111,18 @@ public final class SecretsIssuer {
         for (NodeSpec node : topology.nodes()) {
             byNode.put(node.name(), issue(node.name(), names(node), List.of("127.0.0.1", addresses.of(node))));
         }
-        return new ClusterSecrets(caCertificatePem, byNode, operator, consulGossipKey, nomadGossipKey);
+        Map<String, String> tokens = new LinkedHashMap<>();
+        TokenNames.all(topology)
+                .forEach(name -> tokens.put(name, UUID.randomUUID().toString()));
+        return new ClusterSecrets(caCertificatePem, byNode, operator, consulGossipKey, nomadGossipKey, tokens);
     }
 
-    /**
-     * The DNS names in a node's certificate. Consul and Nomad recognise servers by these alone ({@code verify_server_hostname}): an agent
-     * with {@code server.<datacenter>.consul} or {@code server.<region>.nomad} in its certificate may act as a server.
-     */
+    /** The DNS names in a node's certificate. */
     private List<String> names(NodeSpec node) {
-        String consul = "." + topology.datacenter() + ".consul";
-        String nomad = "." + topology.region() + ".nomad";
-        return switch (node.role()) {
-            case CONSUL_SERVER ->
-                List.of("server" + consul, node.name() + ".server" + consul, node.name(), "localhost");
-            case NOMAD_SERVER -> List.of("client" + consul, "server" + nomad, node.name(), "localhost");
-            case NOMAD_CLIENT -> List.of("client" + consul, "client" + nomad, node.name(), "localhost");
-        };
+        List<String> ofComponents =
+                Components.collect(topology, node, component -> component.certificateNames(topology, node).stream());
+        return Stream.concat(ofComponents.stream(), Stream.of(node.name(), "localhost"))
+                .toList();
     }
 
     private String gossipKey() {

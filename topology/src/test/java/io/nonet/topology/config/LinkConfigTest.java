@@ -4,6 +4,7 @@ import static io.nonet.topology.config.TestingNodes.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.topology.Layout;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
 import io.nonet.topology.Topology;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LinkConfigTest {
     private static final Topology NINE = Topology.nineNodes();
     private static final List<ListenedLink> LINKS = LinkTable.of(NINE).at(NINE.node("nomad-client-0"));
-    private static final MachineFiles CLIENT = config(LINKS);
+    private static final TestingNodes.Rendered CLIENT = TestingNodes.files(NINE, "nomad-client-0");
 
     @Test
     void toxiproxyHasAProxyForEveryLink() {
@@ -69,13 +70,9 @@ class LinkConfigTest {
 
     @Test
     void aNodeWithoutLinksHasAnEmptyMap() {
-        assertThat(config(LINKS.subList(16, 18)).packetFilter())
+        assertThat(TestingNodes.files(Topology.of(Layout.SINGLE), "node-0").packetFilter())
                 .contains("type ipv4_addr . inet_service : inet_service\n  }\n")
                 .doesNotContain("elements")
-                .contains("8501 : 20016");
-    }
-
-    private static MachineFiles config(List<ListenedLink> links) {
-        return new MachineFiles(NINE, NINE.node("nomad-client-0"), TestingNodes.addresses(NINE), links);
+                .contains("8501 : 20000");
     }
 }

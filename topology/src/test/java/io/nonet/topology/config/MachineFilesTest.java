@@ -7,6 +7,7 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
+import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
@@ -55,7 +56,7 @@ class MachineFilesTest {
     @Test
     void nomadNodesGetANomadConfiguration() {
         assertThat(byPath("nomad-server-0")).hasSize(8).containsKey("/etc/nomad.d/nomad.json");
-        assertThat(byPath("nomad-client-0")).hasSize(8).containsKey("/etc/nomad.d/nomad.json");
+        assertThat(byPath("nomad-client-0")).containsKey("/etc/nomad.d/nomad.json");
     }
 
     @Test
@@ -66,7 +67,9 @@ class MachineFilesTest {
                         || file.content().contains(SECRETS.consulGossipKey())
                         || file.content().contains(SECRETS.nomadGossipKey())
                         || file.path().equals("/etc/nomad.d/nomad.json");
-                assertThat(file.mode()).as(file.path()).isEqualTo(holdsKey ? 0600 : 0644);
+                assertThat(file.mode())
+                        .as(file.path())
+                        .isEqualTo(holdsKey ? 0600 : file.path().endsWith("/run") ? 0755 : 0644);
             }
         }
     }
@@ -94,15 +97,15 @@ class MachineFilesTest {
     }
 
     @Test
-    void environmentHasRoleVersionsAndServers() {
-        assertThat(environment(NINE, "consul-0"))
-                .isEqualTo("NODE=consul-0\nROLE=consul-server\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\n");
-        assertThat(environment(NINE, "nomad-server-0"))
-                .endsWith("ROLE=nomad-server\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.3\n");
-        assertThat(environment(NINE, "nomad-client-0"))
-                .endsWith("NOMAD_VERSION=1.6.3\nDOCKERD=yes\nNOMAD_SERVERS='"
-                        + ADDRESSES.of(NINE.node("nomad-server-0")) + " " + ADDRESSES.of(NINE.node("nomad-server-1"))
-                        + " " + ADDRESSES.of(NINE.node("nomad-server-2")) + "'\n");
+    void environmentHasVersionsAndServers() {
+        assertThat(environment(NINE, "consul-0")).isEqualTo("NODE=consul-0\nCLUSTER=nonet\nCONSUL_VERSION=1.14.3\n");
+        assertThat(environment(NINE, "nomad-server-0")).endsWith("CONSUL_VERSION=1.14.3\nNOMAD_VERSION=1.6.3\n");
+        assertThat(environment(NINE, "nomad-client-0").lines())
+                .contains(
+                        "RUNS_TASKS=yes",
+                        "NOMAD_SERVERS='10.83.7.14 10.83.7.15 10.83.7.16'",
+                        "BEFORE_NOMAD='port:8501 docker port:8653:10.83.7.17'");
+        assertThat(environment(Topology.of(Layout.THREE), "node-0").lines()).contains("NOMAD_SERVERS=''");
     }
 
     @Test
@@ -110,7 +113,7 @@ class MachineFilesTest {
         Topology without =
                 NINE.toBuilder().drivers(Driver.EXEC, Driver.RAW_EXEC).build();
 
-        assertThat(environment(without, "nomad-client-0")).contains("\nDOCKERD=no\n");
+        assertThat(environment(without, "nomad-client-0")).doesNotContain("docker");
     }
 
     @Test
@@ -210,7 +213,7 @@ class MachineFilesTest {
     }
 
     private static String environment(Topology topology, String name) {
-        return new MachineFiles(topology, topology.node(name), ADDRESSES, List.of()).environment();
+        return TestingNodes.files(topology, name).environment();
     }
 
     private static Map<String, MachineFile> byPath(Topology topology, String node) {

@@ -54,7 +54,7 @@ class NomadConfigTest {
         assertThat(render(NINE, "nomad-client-1")
                         .at("/client/reserved/reserved_ports")
                         .asText())
-                .isEqualTo("8474,20000-20017");
+                .isEqualTo("8474,20000-20017,8653");
     }
 
     @Test

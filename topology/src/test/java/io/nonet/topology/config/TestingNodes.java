@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.topology.Addresses;
-import io.nonet.topology.LinkTable;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.NodeFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /** Renders the configuration of nodes in 10.83.7.0/24, and reads JSON. */
@@ -21,10 +23,49 @@ final class TestingNodes {
         return Addresses.assign(topology, Subnet.parse("10.83.7.0/24"));
     }
 
-    static MachineFiles files(Topology topology, String name) {
-        NodeSpec node = topology.node(name);
-        return new MachineFiles(
-                topology, node, addresses(topology), LinkTable.of(topology).at(node));
+    static Rendered files(Topology topology, String name) {
+        return new Rendered(topology, topology.node(name));
+    }
+
+    /** The files of a node, with one gossip key, and with {@code secret-of-NAME} for each token. */
+    record Rendered(Topology topology, NodeSpec node) {
+        Map<String, NodeFiles.Text> all(String gossipKey) {
+            return NodeFiles.render(topology, node, addresses(topology), new NodeFiles.Secrets() {
+                @Override
+                public String gossipKey(Agent agent) {
+                    return gossipKey;
+                }
+
+                @Override
+                public String token(String name) {
+                    return "secret-of-" + name;
+                }
+            });
+        }
+
+        String text(String path) {
+            return all("").get(path).content();
+        }
+
+        String consul(String gossipKey) {
+            return all(gossipKey).get(NodeFiles.CONSUL).content();
+        }
+
+        String nomad(String gossipKey) {
+            return all(gossipKey).get(NodeFiles.NOMAD).content();
+        }
+
+        String environment() {
+            return text(NodeFiles.ENVIRONMENT);
+        }
+
+        String proxies() {
+            return text("/etc/nonet/link/toxiproxy.json");
+        }
+
+        String packetFilter() {
+            return text("/etc/nonet/link/rules.nft");
+        }
     }
 
     static Topology smallest() {

@@ -114,7 +114,7 @@ class TopologyFileTest {
         var exception = catchThrowableOfType(
                 TopologyFileException.class, () -> parse("# for tests\nname: x\nconsul-servers: 2\n"));
 
-        assertThat(exception).hasMessage("staging.yaml:3:17: consul-servers: expected 1, 3 or 5, found 2");
+        assertThat(exception).hasMessageStartingWith("staging.yaml:3:17: consul-servers: 2 Consul servers");
         assertThat(exception.file()).isEqualTo("staging.yaml");
         assertThat(exception.line()).isEqualTo(3);
         assertThat(exception.column()).isEqualTo(17);
@@ -130,7 +130,6 @@ class TopologyFileTest {
             quoteCharacter = '`',
             value = {
                 // out of range
-                "nomad-servers: 4              | 1:16 | nomad-servers: expected 1, 3 or 5, found 4",
                 "nomad-clients: 51             | 1:16 | nomad-clients: expected a number from 0 to 50, found 51",
                 "nomad-clients: -1             | 1:16 | nomad-clients: expected a number from 0 to 50, found -1",
                 "raft-multiplier: 0            | 1:18 | raft-multiplier: expected a number from 1 to 10, found 0",
@@ -199,7 +198,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",
@@ -207,7 +206,7 @@ class TopologyFileTest {
                 "topology: " + known + ", found consul-sever; did you mean consul-servers?");
         assertRefused(
                 "Nomad_Clients: 3", "1:1", "topology: " + known + ", found Nomad_Clients; did you mean nomad-clients?");
-        assertRefused("flavour: sweet", "1:1", "topology: " + known + ", found flavour");
+        assertRefused("taste: sweet", "1:1", "topology: " + known + ", found taste");
         assertRefused("<<: {name: x}", "1:1", "topology: " + known + ", found <<");
         assertRefused("? [name]\n: x", "1:3", "topology: " + known + ", found a list");
         assertRefused("~: x", "1:1", "topology: " + known + ", found ~");
@@ -371,11 +370,10 @@ class TopologyFileTest {
         assertThatThrownBy(() -> TopologyFile.parse(
                         "staging.yaml", "configuration:\n  nomad: [b.hcl]", named -> "# mine\ntls {}"))
                 .isInstanceOf(TopologyFileException.class)
-                .hasMessage("staging.yaml:2:11: configuration.nomad[0]: b.hcl:2: expected no TLS settings: Nonet makes"
-                        + " each node's certificate, found tls");
+                .hasMessageStartingWith("staging.yaml:2:11: configuration.nomad[0]: b.hcl:2: tls ");
         assertThatThrownBy(
                         () -> TopologyFile.parse("staging.yaml", "configuration: {nomad: b.hcl}", named -> "\ntls {}"))
-                .hasMessageStartingWith("staging.yaml:1:24: configuration.nomad: b.hcl:2: expected no TLS");
+                .hasMessageStartingWith("staging.yaml:1:24: configuration.nomad: b.hcl:2: tls ");
         assertRefused(
                 "configuration: {nomad: [b.hcl]}",
                 "1:25",

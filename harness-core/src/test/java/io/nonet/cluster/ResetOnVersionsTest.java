@@ -1,4 +1,4 @@
-package io.nonet.junit;
+package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +37,7 @@ class ResetOnVersionsTest {
     void asksForNoPoolsAndVolumesBeforeTheyExist() {
         AGENT.answers(NAMESPACES);
 
-        assertThat(ClusterReset.removeUnused(on("1.5.6"), nomad)).isEmpty();
+        assertThat(NomadReset.removeUnused(on("1.5.6"), nomad)).isEmpty();
         assertThat(asked()).containsExactly("GET /v1/namespaces");
     }
 
@@ -49,7 +49,7 @@ class ResetOnVersionsTest {
                 .answers("")
                 .answers(NAMESPACES);
 
-        assertThat(ClusterReset.removeUnused(on("1.9.7"), nomad)).hasSize(1);
+        assertThat(NomadReset.removeUnused(on("1.9.7"), nomad)).hasSize(1);
         assertThat(asked()).filteredOn(call -> call.startsWith("DELETE")).containsExactly("DELETE /v1/node/pool/left");
     }
 
@@ -61,7 +61,7 @@ class ResetOnVersionsTest {
                 .answers("[{\"Name\": \"shop\"}]")
                 .answers("");
 
-        assertThat(ClusterReset.removeUnused(on("1.10.0"), nomad)).hasSize(2);
+        assertThat(NomadReset.removeUnused(on("1.10.0"), nomad)).hasSize(2);
         assertThat(asked())
                 .filteredOn(call -> call.startsWith("DELETE"))
                 .containsExactly("DELETE /v1/volume/host/7a?namespace=shop&force=true", "DELETE /v1/namespace/shop");

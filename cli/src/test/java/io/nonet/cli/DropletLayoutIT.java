@@ -1,0 +1,53 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.command.ExitCode;
+import io.nonet.digitalocean.fake.ContainerDroplets;
+import io.nonet.digitalocean.fake.FakeBehavior;
+import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The layout {@code three} with ACLs, on droplets that are containers behind the fake API. */
+class DropletLayoutIT {
+    private static final String NAME = "droplets-three";
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void threeDropletsPassAnElectionAPartitionAndADrain() throws Exception {
+        Clock clock = Clock.systemUTC();
+        try (ContainerDroplets hardware = ContainerDroplets.start(
+                        "three-" + ProcessHandle.current().pid(), clock);
+                FakeDigitalOcean fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0)) {
+            fake.addForeignResources();
+            Set<String> before = fake.everything();
+            TestingCommands nonet = new TestingCommands(folder, fake.uri(), FakeDigitalOcean.TOKEN);
+            DropletLife life = new DropletLife(nonet, NAME);
+
+            TestingCommands.Ended launched = nonet.run(
+                    LIMIT,
+                    "up --on digitalocean --layout three --acl --plain-api --yes --region sgp1 --binaries upload --name "
+                            + NAME + " --operator " + hardware.operatorAddress());
+            assertThat(launched.exit()).as(launched.text()).isEqualTo(ExitCode.OK);
+            assertThat(nonet.run(
+                                    LIMIT,
+                                    "exec --name " + NAME
+                                            + " node-1 -- curl -sS http://nomad.service.consul:4646/v1/status/leader")
+                            .text())
+                    .contains(":4647");
+            life.passesScenarios("leader-election: 4 passed", "partition: 6 passed");
+            life.triesAJob();
+            life.isRemoved();
+
+            assertThat(fake.everything()).isEqualTo(before);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.nonet.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.AutopilotHealth;
+import io.nonet.client.Member;
+import io.nonet.client.RaftConfiguration;
+import io.nonet.client.consul.Consistency;
+import io.nonet.client.consul.ConsulAcl;
+import io.nonet.client.consul.KeyValue;
+import io.nonet.client.consul.KeyValues;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.TokenNames;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Consul in a running cluster. */
+record ConsulControl(Cluster cluster) implements AgentControl {
+    private static final String KEY = "nonet/ready";
+
+    @Override
+    public List<NodeSpec> gossiping() {
+        return cluster.topology().nodes(Agent.CONSUL);
+    }
+
+    @Override
+    public URI url(Machine machine) {
+        return machine.consul();
+    }
+
+    /**
+     * Not {@code /v1/agent/self}: it waits for a lock that anti-entropy holds while it calls a leader that it cannot reach
+     * ({@code agent/local/state.go} of Consul 1.14). Without a token, which the agent might have to ask a server about.
+     */
+    @Override
+    public void ping(NodeSpec node, Duration limit) {
+        cluster.consul(node).withCallTimeout(limit).withToken("").agent().members();
+    }
+
+    @Override
+    public Optional<String> leader(NodeSpec asked, Duration limit) {
+        return cluster.consul(asked).withCallTimeout(limit).status().leader();
+    }
+
+    @Override
+    public List<Member> members(NodeSpec node, Duration limit) {
+        return cluster.consul(node).withCallTimeout(limit).agent().members();
+    }
+
+    @Override
+    public void join(NodeSpec node, NodeSpec other) {
+        cluster.consul(node).agent().join(cluster.machine(other).address());
+    }
+
+    @Override
+    public AgentSystem.Self self(NodeSpec node) {
+        var self = cluster.consul(node).agent().self();
+        return new AgentSystem.Self(self.config().version(), self.raft());
+    }
+
+    @Override
+    public RaftConfiguration configuration(NodeSpec server) {
+        return cluster.consul(server).with(Consistency.STALE).operator().raftConfiguration();
+    }
+
+    @Override
+    public AutopilotHealth autopilot() {
+        return cluster.consul().operator().autopilotHealth();
+    }
+
+    @Override
+    public void createTokens() {
+        createMissingTokens();
+        // An agent whose token was refused registers nothing more for up to 30 s, unless its token changes.
+        Parallel.forEach(gossiping(), node -> {
+            ConsulAcl agent = cluster.consul(node).acl();
+            agent.setAgentToken("");
+            agent.setAgentToken(cluster.token(TokenNames.of(Agent.CONSUL, node)));
+        });
+    }
+
+    private void createMissingTokens() {
+        Map<String, String> rules = Components.consulTokens(cluster.topology());
+        Parallel.forEach(missingTokens(), name -> cluster.consul()
+                .acl()
+                .createToken(TokenNames.inConsul(name), requireNonNull(rules.get(name)), cluster.token(name)));
+    }
+
+    private List<String> missingTokens() {
+        if (!cluster.topology().acl()) {
+            return List.of();
+        }
+        Collection<String> existing = cluster.consul().acl().tokens().values();
+        return Components.consulTokens(cluster.topology()).keySet().stream()
+                .filter(name -> !existing.contains(TokenNames.inConsul(name)))
+                .toList();
+    }
+
+    @Override
+    public List<Readiness.Condition> conditions() {
+        return List.of(
+                this::tokenProblems, () -> Readiness.gossipProblems(cluster.consulSystem()), this::keyValueProblems);
+    }
+
+    private List<String> tokenProblems() {
+        return missingTokens().stream()
+                .map(name -> "Consul's token " + TokenNames.inConsul(name) + " was deleted. Run nonet heal --name "
+                        + cluster.name() + ".")
+                .toList();
+    }
+
+    private List<String> keyValueProblems() {
+        String value = Long.toHexString(System.nanoTime());
+        KeyValues kv = cluster.consul().kv();
+        kv.put(KEY, value);
+        String read = kv.get(KEY, Consistency.CONSISTENT).map(KeyValue::text).orElse("nothing");
+        return read.equals(value) ? List.of() : List.of("KV " + KEY + ": wrote " + value + ", read " + read);
+    }
+
+    @Override
+    public List<String> removeLeftovers() {
+        if (!missingTokens().isEmpty()) {
+            createTokens();
+        }
+        return new ConsulReset(cluster).run();
+    }
+}

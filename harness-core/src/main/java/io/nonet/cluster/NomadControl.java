@@ -1,0 +1,177 @@
+package io.nonet.cluster;
+
+import static java.util.stream.Collectors.toCollection;
+
+import io.nonet.client.ApiException;
+import io.nonet.client.AutopilotHealth;
+import io.nonet.client.Member;
+import io.nonet.client.RaftConfiguration;
+import io.nonet.client.consul.CatalogService;
+import io.nonet.client.nomad.DriverState;
+import io.nonet.client.nomad.NodeStub;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.TokenNames;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Nomad in a running cluster. */
+record NomadControl(Cluster cluster) implements AgentControl {
+    @Override
+    public List<NodeSpec> gossiping() {
+        return cluster.topology().nomadServers();
+    }
+
+    @Override
+    public URI url(Machine machine) {
+        return machine.nomad().orElseThrow();
+    }
+
+    /** Without a token, which a client would ask a server about. A refusal is an answer, too. */
+    @Override
+    public void ping(NodeSpec node, Duration limit) {
+        cluster.nomad(node).withCallTimeout(limit).withToken("").agent().self();
+    }
+
+    /** A stale read: else the server would pass the call on to the leader, and wait while there is none. */
+    @Override
+    public Optional<String> leader(NodeSpec asked, Duration limit) {
+        return cluster.nomad(asked).withCallTimeout(limit).stale().status().leader();
+    }
+
+    @Override
+    public List<Member> members(NodeSpec node, Duration limit) {
+        // Nomad adds the region to its members' names.
+        String region = Pattern.quote("." + cluster.topology().region()) + "$";
+        return cluster.nomad(node).withCallTimeout(limit).agent().members().stream()
+                .map(one -> new Member(
+                        one.name().replaceFirst(region, ""), one.address(), one.port(), one.tags(), one.status()))
+                .toList();
+    }
+
+    @Override
+    public void join(NodeSpec node, NodeSpec other) {
+        if (!cluster.nomad(node).agent().join(cluster.machine(other).address())) {
+            throw new MachineException(node.name(), "its Nomad agent could not join the one on " + other.name());
+        }
+    }
+
+    @Override
+    public AgentSystem.Self self(NodeSpec node) {
+        var self = cluster.nomad(node).agent().self();
+        return new AgentSystem.Self(self.config().version().number(), self.raft());
+    }
+
+    @Override
+    public RaftConfiguration configuration(NodeSpec server) {
+        return cluster.nomad(server).stale().operator().raftConfiguration();
+    }
+
+    @Override
+    public AutopilotHealth autopilot() {
+        return cluster.nomad().operator().autopilotHealth();
+    }
+
+    /** Only the operator has one: agents know each other by their certificates. */
+    @Override
+    public void createTokens() {
+        try {
+            cluster.nomad().withToken("").acl().bootstrap(cluster.token(TokenNames.operator(Agent.NOMAD)));
+        } catch (ApiException e) {
+            if (!e.body().contains("bootstrap already done")) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public List<Readiness.Condition> conditions() {
+        Topology topology = cluster.topology();
+        return topology.hasConsul()
+                ? List.of(
+                        this::clientProblems,
+                        () -> catalogProblems("nomad", topology.nomadServers()),
+                        () -> catalogProblems("nomad-client", topology.nomadClients()))
+                : List.of(this::clientProblems);
+    }
+
+    private List<String> clientProblems() {
+        Topology topology = cluster.topology();
+        // Each client passes this call on to a server. This wakes its first heartbeat, which can otherwise take 10 s.
+        Parallel.map(
+                topology.nomadClients(),
+                client -> cluster.nomad(client).stale().status().leader());
+        List<NodeStub> registered = cluster.nomad().nodes().list();
+        return topology.nomadClients().stream()
+                .flatMap(client -> registrationProblems(topology, client, registered).stream())
+                .toList();
+    }
+
+    /** What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal. */
+    static List<String> registrationProblems(Topology topology, NodeSpec client, List<NodeStub> registered) {
+        String onClient = " --name " + topology.name() + " " + client.name();
+        String restart = ". If this lasts, run nonet restart" + onClient + " nomad.";
+        // With ACLs, only servers have the operator's token.
+        String runNomad = "nonet exec --name " + topology.name() + " "
+                + topology.nomadServers().get(0).name() + " -- nomad ";
+        List<NodeStub> own = registered.stream()
+                .filter(node -> node.name().equals(client.name()))
+                .toList();
+        List<NodeStub> live = own.stream().filter(node -> !node.isDown()).toList();
+        if (live.isEmpty()) {
+            return List.of(client.name() + ": expected ready in Nomad, found "
+                    + (own.isEmpty() ? "no registration" : "down") + restart);
+        }
+        if (live.size() > 1) {
+            // Nomad would still place allocations on the old one, where nothing runs them.
+            NodeStub old = Collections.min(live, Comparator.comparingLong(NodeStub::createIndex));
+            return List.of(client.name() + ": expected one registration in Nomad that is not down, found " + live.size()
+                    + ". Wait until the old one has missed its heartbeat, usually within 30 s, or run " + runNomad
+                    + "operator api -X POST /v1/node/" + old.id() + "/purge.");
+        }
+        NodeStub node = live.get(0);
+        List<String> problems = new ArrayList<>();
+        if (!node.isReady() || !node.isEligible() || node.drain()) {
+            String remedy = node.drain()
+                    ? ". Run " + runNomad + "node drain -disable " + node.id() + "."
+                    : node.isEligible() ? restart : ". Run " + runNomad + "node eligibility -enable " + node.id() + ".";
+            problems.add(node.name() + ": expected ready and eligible, found " + node.status() + " and "
+                    + node.schedulingEligibility() + (node.drain() ? ", draining" : "") + remedy);
+        }
+        for (Driver driver : topology.drivers(client)) {
+            if (!node.hasHealthyDriver(driver.label())) {
+                problems.add(node.name() + ": driver " + driver.label() + " is not healthy: "
+                        + Optional.ofNullable(node.drivers().get(driver.label()))
+                                .map(DriverState::healthDescription)
+                                .orElse("Nomad has not found it")
+                        + ". If this lasts, run nonet heal --name " + topology.name() + ".");
+            }
+        }
+        return problems;
+    }
+
+    private List<String> catalogProblems(String service, List<NodeSpec> nodes) {
+        Set<String> expected = Readiness.names(nodes);
+        Set<String> found = cluster.consul().catalog().service(service).stream()
+                .map(CatalogService::node)
+                .collect(toCollection(TreeSet::new));
+        return found.equals(expected)
+                ? List.of()
+                : List.of("Consul's catalog, service " + service + ": expected " + expected + ", found " + found);
+    }
+
+    @Override
+    public List<String> removeLeftovers() {
+        return NomadReset.run(cluster);
+    }
+}

@@ -1,0 +1,345 @@
+package io.nonet.topology.file;
+
+import io.nonet.topology.Driver;
+import io.nonet.topology.NearestWord;
+import io.nonet.topology.TopologyException;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingEndEvent;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.events.SequenceEndEvent;
+import org.snakeyaml.engine.v2.events.SequenceStartEvent;
+import org.snakeyaml.engine.v2.events.StreamEndEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+
+/**
+ * Reads one YAML mapping strictly, from top to bottom, and gives each error its position.
+ *
+ * <p>It reads the parser's events without building a document, so that deeply nested or self-referencing texts cost no more than their
+ * length.
+ */
+final class YamlReader {
+    static final String TOPOLOGY = "topology";
+    private static final int LONGEST_TEXT = 100_000;
+    private static final String YAML = "YAML";
+    /** The texts that mean null in YAML. */
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+
+    private final String file;
+    private final Iterator<Event> events;
+    /** The first event of each key's value, for errors that are found only later. */
+    private final Map<String, Event> values = new HashMap<>();
+
+    YamlReader(String file, String text) {
+        this.file = file;
+        if (text.length() > LONGEST_TEXT) {
+            throw wrong(
+                    Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
+        }
+        requirePrintable(text);
+        events = new Parse(LoadSettings.builder().build()).parseString(text).iterator();
+    }
+
+    /** Reads the whole text, which is one mapping of these keys. */
+    void document(Map<String, Value> keys) {
+        next(); // the start of the stream
+        Event document = next();
+        if (document instanceof StreamEndEvent) {
+            throw wrong(document, TOPOLOGY, "at least one key, such as name: nonet", "an empty file");
+        }
+        Event top = next();
+        values.put(TOPOLOGY, top);
+        mapping(keys).read(TOPOLOGY, top);
+        next(); // the end of the document
+        Event end = next();
+        if (!(end instanceof StreamEndEvent)) {
+            throw wrong(end, TOPOLOGY, "one document", "the start of another one");
+        }
+    }
+
+    /** The keys that were read, each with its parents. */
+    Set<String> keys() {
+        return values.keySet().stream().filter(key -> !key.equals(TOPOLOGY)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** An error with the position of its key; at the top if the text lacks that key. */
+    TopologyFileException located(TopologyException e) {
+        return wrong(
+                Optional.ofNullable(values.getOrDefault(e.rule(), values.get(TOPOLOGY)))
+                        .flatMap(Event::getStartMark),
+                e);
+    }
+
+    /** Reads the value of one key. */
+    interface Value {
+        /**
+         * Reads the value that begins with this event. The key includes its parents, such as {@code versions.consul}.
+         *
+         * @throws TopologyException if the value is refused; the caller adds the position
+         */
+        void read(String key, Event value);
+    }
+
+    /** A mapping of known keys, each at most once. */
+    Value mapping(Map<String, Value> keys) {
+        return entries("a mapping of keys to values", key -> {
+            Value reader = keys.get(key);
+            if (reader == null) {
+                String meant = NearestWord.to(key, keys.keySet())
+                        .map(word -> "; did you mean " + word + "?")
+                        .orElse("");
+                throw new TopologyException(key, "one of the keys " + String.join(", ", keys.keySet()), meant);
+            }
+            return reader;
+        });
+    }
+
+    /**
+     * A mapping with each key at most once.
+     *
+     * @param readers gives the reader of a key's value; if it refuses the key, what it has found follows the key in the message
+     */
+    Value entries(String expected, Function<String, Value> readers) {
+        return (path, value) -> {
+            if (!(value instanceof MappingStartEvent)) {
+                throw wrong(value, path, expected, describe(value));
+            }
+            Map<String, Event> seen = new HashMap<>();
+            for (Event next = next(); !(next instanceof MappingEndEvent); next = next()) {
+                String key = next instanceof ScalarEvent scalar ? scalar.getValue() : "";
+                Value reader;
+                try {
+                    reader = readers.apply(key);
+                } catch (TopologyException e) {
+                    throw wrong(next, path, e.expected(), describe(next) + e.found());
+                }
+                if (!(next instanceof ScalarEvent)) {
+                    throw wrong(next, path, "a name as the key", describe(next));
+                }
+                Event first = seen.putIfAbsent(key, next);
+                if (first != null) {
+                    String again = key + " again (first in line " + line(first.getStartMark()) + ")";
+                    throw wrong(next, path, "each key once", again);
+                }
+                String name = path.equals(TOPOLOGY) ? key : path + "." + key;
+                Event start = next();
+                values.put(name, start);
+                read(reader, name, start);
+            }
+        };
+    }
+
+    private void read(Value reader, String key, Event start) {
+        try {
+            reader.read(key, start);
+        } catch (TopologyException e) {
+            throw wrong(start.getStartMark(), e.about(key));
+        }
+    }
+
+    /** True or false, without quotes. */
+    Value truth(Consumer<Boolean> consumer) {
+        return (key, value) -> {
+            if (!(value instanceof ScalarEvent scalar)
+                    || !scalar.isPlain()
+                    || !scalar.getValue().matches("(?i)true|false")) {
+                throw wrong(value, key, "true or false", describe(value));
+            }
+            consumer.accept(Boolean.valueOf(scalar.getValue()));
+        };
+    }
+
+    /** Text, which is empty if there is no value. */
+    Value textOrNothing(Consumer<String> consumer) {
+        return (key, value) -> {
+            if (value instanceof ScalarEvent scalar && scalar.isPlain() && NULLS.contains(scalar.getValue())) {
+                consumer.accept("");
+            } else {
+                text(consumer).read(key, value);
+            }
+        };
+    }
+
+    Value oneOrMapping(Value one, Value mapping) {
+        return (path, value) -> (value instanceof MappingStartEvent ? mapping : one).read(path, value);
+    }
+
+    /** Text, quoted or not. */
+    Value text(Consumer<String> consumer) {
+        return (key, value) -> {
+            if (!(value instanceof ScalarEvent scalar) || (scalar.isPlain() && NULLS.contains(scalar.getValue()))) {
+                throw wrong(value, key, "text", describe(value));
+            }
+            consumer.accept(scalar.getValue());
+        };
+    }
+
+    /** A decimal whole number without quotes. */
+    Value number(IntConsumer consumer) {
+        return (key, value) -> {
+            if (!(value instanceof ScalarEvent scalar)
+                    || !scalar.isPlain()
+                    || !scalar.getValue().matches("-?(0|[1-9][0-9]*)")) {
+                throw wrong(value, key, "a whole number", describe(value));
+            }
+            // A number that exceeds an int becomes the largest int, which the consumer refuses as out of range.
+            int clamped = (int) Double.parseDouble(scalar.getValue());
+            try {
+                consumer.accept(clamped);
+            } catch (TopologyException e) {
+                throw clamped == Double.parseDouble(scalar.getValue())
+                        ? e
+                        : new TopologyException(key, e.expected(), scalar.getValue());
+            }
+        };
+    }
+
+    Value oneOrList(Value one, Value entry) {
+        return (path, value) -> {
+            if (value instanceof SequenceStartEvent) {
+                list(path, value, "a list", entry);
+            } else {
+                one.read(path, value);
+            }
+        };
+    }
+
+    /** Text that refers to something else, such as a file. Errors there have their own position and the text's. */
+    Value reference(Consumer<String> consumer) {
+        return (key, value) -> {
+            try {
+                text(consumer).read(key, value);
+            } catch (TopologyException e) {
+                throw wrong(value.getStartMark(), e.about(key + ": " + e.rule()));
+            }
+        };
+    }
+
+    /** A list of drivers, each at most once. */
+    Value drivers(Consumer<Set<Driver>> consumer) {
+        Map<String, Driver> known = new LinkedHashMap<>();
+        for (Driver driver : Driver.values()) {
+            known.put(driver.label(), driver);
+        }
+        String names = String.join(", ", known.keySet());
+        return (path, value) -> {
+            Set<Driver> listed = EnumSet.noneOf(Driver.class);
+            list(path, value, "a list of " + names, (key, entry) -> {
+                Driver driver = entry instanceof ScalarEvent scalar ? known.get(scalar.getValue()) : null;
+                if (driver == null) {
+                    throw wrong(entry, key, "one of " + names, describe(entry));
+                }
+                if (!listed.add(driver)) {
+                    throw wrong(entry, key, "each entry once", describe(entry) + " again");
+                }
+            });
+            consumer.accept(listed);
+        };
+    }
+
+    /** Reads each entry of a list; their keys are such as {@code drivers[0]}. */
+    private void list(String path, Event value, String expected, Value entry) {
+        if (!(value instanceof SequenceStartEvent)) {
+            throw wrong(value, path, expected, describe(value));
+        }
+        int index = 0;
+        for (Event next = next(); !(next instanceof SequenceEndEvent); next = next()) {
+            read(entry, path + "[" + index++ + "]", next);
+        }
+    }
+
+    /** The next event. Refuses tags, anchors and aliases, because no key of a topology needs them. */
+    private Event next() {
+        try {
+            Event event = events.next();
+            if (event instanceof NodeEvent node) {
+                requirePlain(node);
+            }
+            return event;
+        } catch (MarkedYamlEngineException e) {
+            if (String.valueOf(e.getProblem()).contains("could not find expected ':'")) {
+                // The parser notices this only in the next line.
+                throw wrong(e.getContextMark(), YAML, "a key, a colon and a space", "no colon or no space after it");
+            }
+            throw wrong(
+                    e.getProblemMark().or(e::getContextMark), YAML, "correct syntax", "an error: " + e.getProblem());
+        } catch (YamlEngineException e) {
+            throw wrong(Optional.empty(), YAML, "correct syntax", "an error: " + e.getMessage());
+        }
+    }
+
+    private void requirePlain(NodeEvent node) {
+        if (node.getAnchor().isPresent()) { // true for aliases, too
+            throw wrong(node, YAML, "values without anchors and aliases", "one");
+        }
+        Optional<String> tag = node instanceof ScalarEvent scalar
+                ? scalar.getTag()
+                : node instanceof CollectionStartEvent collection ? collection.getTag() : Optional.empty();
+        if (tag.isPresent()) {
+            throw wrong(node, YAML, "values without tags", "the tag " + tag.get());
+        }
+    }
+
+    /** Checks this before parsing, because the parser reports no line for a character that YAML does not allow. */
+    private void requirePrintable(String text) {
+        text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst().ifPresent(c -> {
+            String before = text.substring(0, text.indexOf(c));
+            int line = 1 + (int) before.chars().filter(passed -> passed == '\n').count();
+            int column = 1 + before.codePointCount(before.lastIndexOf('\n') + 1, before.length());
+            String found = String.format("the character U+%04X", c);
+            throw new TopologyFileException(
+                    file, line, column, new TopologyException(YAML, "printable characters", found));
+        });
+    }
+
+    private TopologyFileException wrong(Event at, String key, String expected, String found) {
+        return wrong(at.getStartMark(), key, expected, found);
+    }
+
+    private TopologyFileException wrong(Optional<Mark> at, String key, String expected, String found) {
+        return wrong(at, new TopologyException(key, expected, found));
+    }
+
+    private TopologyFileException wrong(Optional<Mark> at, TopologyException broken) {
+        return new TopologyFileException(file, line(at), at.map(Mark::getColumn).orElse(0) + 1, broken);
+    }
+
+    private static int line(Optional<Mark> at) {
+        return at.map(Mark::getLine).orElse(0) + 1;
+    }
+
+    private static String describe(Event event) {
+        if (event instanceof MappingStartEvent) {
+            return "a mapping";
+        }
+        if (event instanceof SequenceStartEvent) {
+            return "a list";
+        }
+        if (event instanceof ScalarEvent scalar) {
+            return !scalar.isPlain()
+                    ? "\"" + scalar.getValue() + "\" in quotes"
+                    : scalar.getValue().isEmpty()
+                            ? "nothing"
+                            : scalar.getValue().replace("\u00a0", "<no-break space>");
+        }
+        return "something else";
+    }
+}

@@ -1,0 +1,84 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** All components, and what follows from them for a node or a cluster. */
+public final class Components {
+    /** The order is that of a node's links, whose listen ports running clusters depend on. So add new components at the end. */
+    private static final List<Component> ALL = List.of(
+            new Links(),
+            new ConsulServer(),
+            new ConsulClientAgent(),
+            new NomadServer(),
+            new NomadClientAgent(),
+            new DockerEngine(),
+            new Resolver(),
+            new PlainApi());
+
+    /** The name of Consul's agent in client mode, which is the only agent that is no {@link Role}. */
+    public static final String CONSUL_CLIENT = "consul-client";
+
+    private Components() {}
+
+    /** The names that a node's {@link NodeSpec#runs} may have, in order. */
+    public static List<String> names() {
+        return ALL.stream()
+                .filter(Component::isChosenByName)
+                .map(Component::name)
+                .toList();
+    }
+
+    public static List<Component> of(Topology topology, NodeSpec node) {
+        return ALL.stream()
+                .filter(component -> component.runsOn(topology, node))
+                .toList();
+    }
+
+    /** What the components of a node need, without duplicates. */
+    public static <T> List<T> collect(Topology topology, NodeSpec node, Function<Component, Stream<T>> need) {
+        return of(topology, node).stream().flatMap(need).distinct().toList();
+    }
+
+    /** The folders under {@code /etc/service} of the services that a node runs. */
+    public static List<String> services(Topology topology, NodeSpec node) {
+        return collect(topology, node, component -> Stream.of(component.service()));
+    }
+
+    /** The ports of a node's HTTPS APIs. */
+    public static List<Port> apis(Topology topology, NodeSpec node) {
+        return collect(topology, node, component -> component.api().stream());
+    }
+
+    /** The capabilities that a node's container needs, beyond the usual ones. */
+    public static List<String> capabilities(Topology topology, NodeSpec node) {
+        return collect(topology, node, component -> component.capabilities(node).stream());
+    }
+
+    /** The rules of all Consul tokens that components need, by the token's name; empty without ACLs or without Consul. */
+    public static Map<String, String> consulTokens(Topology topology) {
+        if (!topology.acl() || !topology.hasConsul()) {
+            return Map.of();
+        }
+        Map<String, Set<String>> rules = new TreeMap<>();
+        for (NodeSpec node : topology.nodes()) {
+            for (Component component : of(topology, node)) {
+                component.consulTokens(topology, node).forEach((token, more) -> rules.computeIfAbsent(
+                                token, name -> new LinkedHashSet<>())
+                        .addAll(more));
+            }
+        }
+        Map<String, String> joined = new TreeMap<>();
+        rules.forEach((token, lines) -> joined.put(token, String.join("\n", lines) + "\n"));
+        return joined;
+    }
+}

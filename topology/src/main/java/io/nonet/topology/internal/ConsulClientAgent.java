@@ -1,0 +1,18 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.util.List;
+
+/** Consul's agent in client mode. */
+final class ConsulClientAgent extends ConsulComponent {
+    @Override
+    public String name() {
+        return Components.CONSUL_CLIENT;
+    }
+
+    @Override
+    public List<String> certificateNames(Topology topology, NodeSpec node) {
+        return List.of("client." + topology.datacenter() + ".consul");
+    }
+}

@@ -1,0 +1,114 @@
+package io.nonet.topology.internal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.Versions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What Consul's agent needs in either mode. */
+public abstract class ConsulComponent implements Component {
+    private static final int OFF = -1;
+
+    ConsulComponent() {}
+
+    @Override
+    public String service() {
+        return Agent.CONSUL.label();
+    }
+
+    @Override
+    public List<Peers> links(Topology topology) {
+        return List.of(
+                new Peers(topology.consulServers(), Port.CONSUL_RPC),
+                new Peers(topology.nodes(Agent.CONSUL), Port.CONSUL_SERF));
+    }
+
+    @Override
+    public Optional<Port> api() {
+        return Optional.of(Port.CONSUL_HTTPS);
+    }
+
+    /** The rights of a node identity. */
+    @Override
+    public Map<String, List<String>> consulTokens(Topology topology, NodeSpec node) {
+        return Map.of(
+                TokenNames.of(Agent.CONSUL, node),
+                List.of(rule("node", node.name(), "write"), rule("service_prefix", "", "read")));
+    }
+
+    /** A line of an ACL policy. */
+    static String rule(String resource, String name, String policy) {
+        return "%s \"%s\" { policy = \"%s\" }".formatted(resource, name, policy);
+    }
+
+    @Override
+    public void write(NodeFiles files) {
+        Topology topology = files.topology;
+        String ip = files.address();
+        files.variable(
+                NodeFiles.versionVariable(Agent.CONSUL),
+                topology.versions(files.node).consul());
+        if (VersionFacts.NEEDS_HOME.holdsOn(topology, files.node)) {
+            files.variable("export HOME", "/root");
+        }
+        files.beforeNomad.add("port:" + Port.CONSUL_HTTPS.number());
+
+        ObjectNode config = files.configuration(NodeFiles.CONSUL);
+        config.put("node_name", files.node.name());
+        config.put("datacenter", topology.datacenter());
+        config.put("data_dir", "/var/lib/consul");
+        config.put("bind_addr", ip);
+        config.put("advertise_addr", ip);
+        config.put("client_addr", "127.0.0.1");
+        config.putObject("addresses").put("https", "127.0.0.1 " + ip).put("dns", "127.0.0.1");
+        config.putObject("ports")
+                .put("http", OFF)
+                .put("https", Port.CONSUL_HTTPS.number())
+                .put("grpc", OFF)
+                .put("serf_lan", Port.CONSUL_SERF.number())
+                .put("serf_wan", OFF)
+                .put("server", Port.CONSUL_RPC.number())
+                .put("dns", Port.CONSUL_DNS.number());
+        setVersionKeys(config, topology.versions(files.node));
+
+        config.put("encrypt", files.gossipKey(Agent.CONSUL));
+        NodeFiles.putCertificates(config.withObject("/tls/defaults"))
+                .put("verify_incoming", true)
+                .put("verify_outgoing", true);
+        config.withObject("/tls/internal_rpc").put("verify_server_hostname", true);
+        if (topology.acl()) {
+            config.withObject("/acl")
+                    .put("enabled", true)
+                    .put("default_policy", "deny")
+                    .put("down_policy", "extend-cache");
+            config.withObject("/acl/tokens").put("agent", files.token(TokenNames.of(Agent.CONSUL, files.node)));
+        }
+
+        config.putObject("ui_config").put("enabled", true);
+        List<String> servers = files.addressesOfOthers(topology.consulServers());
+        if (!servers.isEmpty()) {
+            servers.forEach(config.putArray("retry_join")::add);
+            config.put("retry_interval", "1s");
+        }
+        config.putObject("performance").put("raft_multiplier", topology.raftMultiplier());
+        config.put("disable_update_check", true);
+        config.put("leave_on_terminate", false);
+        config.put("log_level", "INFO");
+    }
+
+    /** Sets or removes the keys of a configuration that only some versions of Consul know. */
+    public static void setVersionKeys(ObjectNode config, Versions versions) {
+        ObjectNode ports = config.withObject("/ports");
+        if (versions.hasGrpcTlsPort()) {
+            ports.put("grpc_tls", OFF);
+        } else {
+            ports.remove("grpc_tls");
+        }
+    }
+}

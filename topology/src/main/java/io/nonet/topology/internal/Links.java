@@ -1,0 +1,136 @@
+package io.nonet.topology.internal;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.nonet.topology.Link;
+import io.nonet.topology.ListenedLink;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Topology;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The node's Toxiproxy, and the packet filter rules that send the agents' connections through it. */
+final class Links implements Component {
+    @Override
+    public String name() {
+        return "link";
+    }
+
+    @Override
+    public boolean isChosenByName() {
+        return false;
+    }
+
+    @Override
+    public boolean runsOn(Topology topology, NodeSpec node) {
+        return true;
+    }
+
+    /** For the packet filter, and to make an agent's disk fail where Yama restricts tracing. */
+    @Override
+    public List<String> capabilities(NodeSpec node) {
+        return List.of("NET_ADMIN", "SYS_PTRACE");
+    }
+
+    @Override
+    public void write(NodeFiles files) {
+        files.file("/etc/nonet/link/toxiproxy.json", proxies(files), NodeFiles.PUBLIC);
+        files.file("/etc/nonet/link/rules.nft", packetFilter(files), NodeFiles.PUBLIC);
+        files.reservedPorts.add(Integer.toString(Port.TOXIPROXY_CONTROL.number()));
+        files.reservedPorts.add(files.links.get(0).listenPort() + "-"
+                + files.links.get(files.links.size() - 1).listenPort());
+    }
+
+    /** The configuration of Toxiproxy: one proxy for each link. */
+    private static String proxies(NodeFiles files) {
+        ArrayNode proxies = JsonNodeFactory.instance.arrayNode();
+        for (ListenedLink listened : files.links) {
+            Link link = listened.link();
+            proxies.addObject()
+                    .put("name", link.name())
+                    .put("listen", listened.listen(files.address()))
+                    .put("upstream", NodeFiles.endpoint(files.addresses.of(link.to()), link.port()))
+                    .put("enabled", true);
+        }
+        return proxies.toPrettyString() + "\n";
+    }
+
+    /**
+     * The rules of the packet filter, for nft. They redirect the connections to the proxies, and block nodes and tasks from the host's
+     * proxies and from Toxiproxy's control port. Loading them again replaces them.
+     */
+    private static String packetFilter(NodeFiles files) {
+        // Engines differ in the source address of what comes through a published port. Tasks use their bridges, not
+        // eth0.
+        String fromHost = "iifname \"eth*\" ip daddr " + files.address() + " ip saddr != { "
+                + String.join(", ", files.addresses.byNode().values()) + " }";
+        String redirected =
+                forHostLinks(files, listened -> listened.link().port().number() + " : " + listened.listenPort());
+        String gossip = Port.CONSUL_SERF.number() + ", " + Port.NOMAD_SERF.number();
+        String guarded = Port.TOXIPROXY_CONTROL.number() + ", "
+                + forHostLinks(files, listened -> Integer.toString(listened.listenPort()));
+        return """
+                table inet nonet
+                delete table inet nonet
+
+                table inet nonet {
+                  map redirects {
+                    type ipv4_addr . inet_service : inet_service
+                %s  }
+
+                  chain redirect_links {
+                    type nat hook output priority -100; policy accept;
+                    # What Toxiproxy itself sends goes out as it is: it would come back to it for ever.
+                    meta skuid "toxiproxy" return
+                    meta l4proto tcp redirect to : ip daddr . tcp dport map @redirects
+                  }
+
+                  chain redirect_host {
+                    type nat hook prerouting priority -100; policy accept;
+                    # What comes through published ports comes from none of the nodes.
+                    %s meta l4proto tcp redirect to : tcp dport map { %s }
+                  }
+
+                  chain guard {
+                    type filter hook input priority 0; policy accept;
+                    tcp dport { %s } %s accept
+                    # What comes over SSH comes from the node itself.
+                    iifname != "lo" tcp dport { %s } drop
+                    tcp dport { %s } meta nfproto ipv6 drop
+                  }
+
+                  chain answer_probes {
+                    type filter hook input priority -10; policy accept;
+                    # What /usr/local/lib/nonet/probe of another node sends: "nonet-pr…", 16 bytes. No agent sees it.
+                    udp dport { %s } udp length 24 @th,64,64 0x6e6f6e65742d7072 reject with icmp type port-unreachable
+                  }
+                }
+                """.formatted(redirects(files), fromHost, redirected, guarded, fromHost, guarded, guarded, gossip);
+    }
+
+    /** The elements of the map {@code redirects}: address, port and listen port of each link that the node opens. */
+    private static String redirects(NodeFiles files) {
+        StringJoiner elements = new StringJoiner(",\n", "    elements = {\n", "\n    }\n");
+        elements.setEmptyValue(""); // nft refuses an empty list
+        for (ListenedLink listened : files.links) {
+            Link link = listened.link();
+            if (!link.fromHost()) {
+                String target =
+                        files.addresses.of(link.to()) + " . " + link.port().number();
+                elements.add("      " + target + " : " + listened.listenPort());
+            }
+        }
+        return elements.toString();
+    }
+
+    /** A list with one item for each link that the host opens. */
+    private static String forHostLinks(NodeFiles files, Function<ListenedLink, String> item) {
+        return files.links.stream()
+                .filter(listened -> listened.link().fromHost())
+                .map(item)
+                .collect(Collectors.joining(", "));
+    }
+}

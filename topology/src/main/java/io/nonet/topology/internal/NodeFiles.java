@@ -1,0 +1,160 @@
+package io.nonet.topology.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
+import io.nonet.topology.LinkTable;
+import io.nonet.topology.ListenedLink;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the files that the components of one node write, and tells them about the node. Not thread-safe. */
+public final class NodeFiles {
+    public static final String CA_FILE = "/etc/nonet/tls/ca.pem";
+    public static final String CERTIFICATE_FILE = "/etc/nonet/tls/node.pem";
+    public static final String KEY_FILE = "/etc/nonet/tls/node-key.pem";
+    public static final String ENVIRONMENT = "/etc/nonet/machine.env";
+    public static final String CONSUL = "/etc/consul.d/consul.json";
+    public static final String NOMAD = "/etc/nomad.d/nomad.json";
+    public static final int SECRET = 0600;
+    public static final int PUBLIC = 0644;
+    static final int EXECUTABLE = 0755;
+
+    final Topology topology;
+    final NodeSpec node;
+    final Addresses addresses;
+    /** All links that go through the node's Toxiproxy. */
+    final List<ListenedLink> links;
+    /** Ports of components, which Nomad must not give to tasks. */
+    final Set<String> reservedPorts = new LinkedHashSet<>();
+    /** What Nomad waits for at each start: arguments of the image's {@code wait-for}, joined by colons, such as {@code port:8501}. */
+    final Set<String> beforeNomad = new LinkedHashSet<>();
+
+    private final Secrets secrets;
+    private final Map<String, String> variables = new LinkedHashMap<>();
+    private final Map<String, ObjectNode> configurations = new LinkedHashMap<>();
+    private final Map<String, Text> files = new LinkedHashMap<>();
+
+    /** The secrets of a cluster that go into configurations. */
+    public interface Secrets {
+        String gossipKey(Agent agent);
+
+        /** The token with one of the {@link TokenNames}. */
+        String token(String name);
+    }
+
+    /** The content of a file, with its permission bits. */
+    public record Text(String content, int mode) {
+        /** Without the content, which may be a secret. */
+        @Override
+        public String toString() {
+            return "Text[%d characters]".formatted(content.length());
+        }
+    }
+
+    private NodeFiles(Topology topology, NodeSpec node, Addresses addresses, Secrets secrets) {
+        this.topology = topology;
+        this.node = node;
+        this.addresses = addresses;
+        this.links = LinkTable.of(topology).at(node);
+        this.secrets = secrets;
+    }
+
+    /** The files of all components of a node, by path. */
+    public static Map<String, Text> render(Topology topology, NodeSpec node, Addresses addresses, Secrets secrets) {
+        NodeFiles files = new NodeFiles(topology, node, addresses, secrets);
+        files.variable("NODE", node.name());
+        files.variable("CLUSTER", topology.name());
+        Components.of(topology, node).forEach(component -> component.write(files));
+        if (node.is(Role.NOMAD_CLIENT)) {
+            files.variable("BEFORE_NOMAD", files.beforeNomad);
+            files.configuration(NOMAD)
+                    .withObject("/client/reserved")
+                    .put("reserved_ports", String.join(",", files.reservedPorts));
+        }
+        StringBuilder environment = new StringBuilder();
+        files.variables.forEach((name, value) ->
+                environment.append(name).append('=').append(value).append('\n'));
+        files.file(ENVIRONMENT, environment.toString(), PUBLIC);
+        // The agents' JSON parser takes a quotation mark after "${" for part of the text.
+        files.configurations.forEach(
+                (path, json) -> files.file(path, json.toPrettyString().replace("${", "\\u0024{") + "\n", SECRET));
+        return files.files;
+    }
+
+    /** The variable of {@link #ENVIRONMENT} with the version of an agent. */
+    public static String versionVariable(Agent agent) {
+        return agent.name() + "_VERSION";
+    }
+
+    String address() {
+        return addresses.of(node);
+    }
+
+    /** The addresses of these nodes without this one: an agent that joined only itself would find the others late. */
+    List<String> addressesOfOthers(List<NodeSpec> nodes) {
+        return nodes.stream()
+                .filter(other -> !other.equals(node))
+                .map(addresses::of)
+                .toList();
+    }
+
+    String gossipKey(Agent agent) {
+        return secrets.gossipKey(agent);
+    }
+
+    String token(String name) {
+        return secrets.token(name);
+    }
+
+    /** A JSON file that only root can read. Several components may add to the same one. */
+    ObjectNode configuration(String path) {
+        return configurations.computeIfAbsent(path, unused -> JsonNodeFactory.instance.objectNode());
+    }
+
+    void file(String path, String content, int mode) {
+        files.put(path, new Text(content, mode));
+    }
+
+    /** Sets a variable for the start scripts. The value is not quoted, so it must be nothing that a shell expands. */
+    void variable(String name, String value) {
+        variables.put(name, value);
+    }
+
+    void variable(String name, Collection<String> words) {
+        variable(name, "'" + String.join(" ", words) + "'");
+    }
+
+    /** Adds a supervised service that is not in the image, with its log. */
+    void service(String name, String script) {
+        file("/etc/service/" + name + "/run", "#!/bin/sh\nexec 2>&1\n" + script, EXECUTABLE);
+        file("/etc/service/" + name + "/log/run", "#!/bin/sh\nexec svlogd /var/log/nonet/" + name + "\n", EXECUTABLE);
+        file("/var/log/nonet/" + name + "/config", "s1000000\nn5\n", PUBLIC);
+    }
+
+    /** Gives the operator's token to the agent's command on this node, for {@code nonet exec}. Tasks do not get it. */
+    void operatorToken(Agent agent, String variable) {
+        String token = token(TokenNames.operator(agent));
+        file(
+                "/etc/nonet/operator-" + agent.label() + ".env",
+                "export %1$s=${%1$s-%2$s}\n".formatted(variable, token),
+                SECRET);
+    }
+
+    static ObjectNode putCertificates(ObjectNode tls) {
+        return tls.put("ca_file", CA_FILE).put("cert_file", CERTIFICATE_FILE).put("key_file", KEY_FILE);
+    }
+
+    static String endpoint(String ip, Port port) {
+        return ip + ":" + port.number();
+    }
+}

@@ -1,0 +1,104 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The resolver of a client's tasks: dnsmasq, which asks the node's Consul agent for names under {@code consul}, and the machine's own
+ * resolver for all others. So those still resolve while Consul is down.
+ *
+ * <p>Nothing listens on port 53, which stays free for tasks: the packet filter redirects the queries.
+ */
+final class Resolver implements Component {
+    /** The address that jobs know from a usual Docker host. The node has no interface with it. */
+    static final String DOCKER_HOST = "172.17.0.1";
+    /** The gateway of the bridge of a client's own Docker engine. Unlike the former, it is no resolver of the user's. */
+    static final String ENGINE_GATEWAY = "172.31.255.1";
+
+    private static final int PORT = 8653;
+
+    @Override
+    public String name() {
+        return "dns";
+    }
+
+    @Override
+    public boolean isChosenByName() {
+        return false;
+    }
+
+    @Override
+    public boolean runsOn(Topology topology, NodeSpec node) {
+        return node.is(Role.NOMAD_CLIENT);
+    }
+
+    /** DNS has no tokens, so the agent uses this one for it, and for any other request without a token. */
+    @Override
+    public Map<String, List<String>> consulTokens(Topology topology, NodeSpec node) {
+        List<String> rules = new ArrayList<>(List.of(
+                ConsulComponent.rule("node_prefix", "", "read"), ConsulComponent.rule("service_prefix", "", "read")));
+        if (VersionFacts.TEMPLATES_SEND_NO_TOKEN.holdsOn(topology, node)) {
+            rules.add(ConsulComponent.rule("key_prefix", "", "read"));
+        }
+        return Map.of(TokenNames.DNS, rules);
+    }
+
+    @Override
+    public void write(NodeFiles files) {
+        boolean hasConsul = files.topology.hasConsul();
+        if (hasConsul && files.topology.acl()) {
+            files.configuration(NodeFiles.CONSUL).withObject("/acl/tokens").put("default", files.token(TokenNames.DNS));
+        }
+        files.reservedPorts.add(Integer.toString(PORT));
+        files.beforeNomad.add("port:" + PORT + ":" + files.address());
+        files.file("/etc/nonet/dns.nft", packetFilter(files.address()), NodeFiles.PUBLIC);
+        files.service(name(), """
+                nft -f /etc/nonet/dns.nft && /usr/local/lib/nonet/use-resolver %s || exit 1
+                # The host's engine may pass queries on to this address, from inside the node. They must not come back here.
+                ! grep -q 'ExtServers.*[[ ]%s[] ]' /etc/nonet/resolv.conf || nft insert rule ip nonet_dns from_node ip daddr %<s th dport 53 return
+                exec dnsmasq --keep-in-foreground --log-facility=- --conf-file=/dev/null --pid-file= --user=nobody --no-hosts \\
+                    --cache-size=0 --bind-interfaces --listen-address=%s --port=%d --resolv-file=/etc/nonet/resolv.conf --server=/consul/%s
+                """.formatted(
+                        ENGINE_GATEWAY,
+                        DOCKER_HOST,
+                        files.address(),
+                        PORT,
+                        hasConsul ? "127.0.0.1#" + Port.CONSUL_DNS.number() : ""));
+    }
+
+    private static String packetFilter(String ip) {
+        return """
+                table ip nonet_dns
+                delete table ip nonet_dns
+                table ip nonet_dns {
+                  chain to_resolver {
+                    ip daddr { %1$s } meta l4proto { tcp, udp } th dport { 53, %4$d } dnat to %2$s:%3$d
+                    ip daddr %2$s meta l4proto { tcp, udp } th dport %4$d dnat to %2$s:%3$d
+                    # Not TCP: the check of a task that listens on this port would pass without the task.
+                    ip daddr %2$s udp dport 53 dnat to %2$s:%3$d
+                  }
+                  # Both come after the port mappings of tasks.
+                  chain from_bridges {
+                    type nat hook prerouting priority -90; policy accept;
+                    iifname { "docker0", "nomad" } jump to_resolver
+                    iifname "br-*" jump to_resolver
+                  }
+                  chain from_node {
+                    type nat hook output priority -90; policy accept;
+                    jump to_resolver
+                  }
+                  chain guard {
+                    type filter hook input priority 0; policy accept;
+                    ct status dnat accept
+                    iifname != "lo" meta l4proto { tcp, udp } th dport %3$d drop
+                  }
+                }
+                """.formatted(DOCKER_HOST + ", " + ENGINE_GATEWAY, ip, PORT, Port.CONSUL_DNS.number());
+    }
+}
