@@ -56,6 +56,10 @@ public record LaunchPlan(
 
     /** Checks everything that {@link DigitalOcean#check} promises, by six API calls that create nothing. */
     Quote check(DigitalOceanApi api, Instant now) {
+        if (topology.offline()) {
+            throw new EnvironmentUnusableException(
+                    "A cluster of droplets cannot be offline.", "Launch it on Docker, or without --offline.");
+        }
         if (!expires.isAfter(now)) {
             throw new EnvironmentUnusableException(
                     "The run " + run + " expired at " + expires + ".", "Launch a new one with a longer lifetime.");

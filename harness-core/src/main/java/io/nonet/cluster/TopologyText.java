@@ -45,6 +45,9 @@ public final class TopologyText {
         if (topology.plainApi()) {
             label.put("plain-api", true);
         }
+        if (topology.offline()) {
+            label.put("offline", true);
+        }
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
         return label.toString();
@@ -120,7 +123,8 @@ public final class TopologyText {
                     // Empty if there is no such field, as in labels that an older version wrote.
                     List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
                     label.path("acl").asBoolean(),
-                    label.path("plain-api").asBoolean()));
+                    label.path("plain-api").asBoolean(),
+                    label.path("offline").asBoolean()));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

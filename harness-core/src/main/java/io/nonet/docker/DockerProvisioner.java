@@ -336,6 +336,15 @@ public final class DockerProvisioner implements Provisioner {
     }
 
     /**
+     * Starts a machine with these versions that belongs to no cluster.
+     *
+     * @throws EnvironmentUnusableException if there is no such image, or it does not start
+     */
+    public LoneMachine loneMachine(Versions versions) {
+        return LoneMachine.start(docker(), versions);
+    }
+
+    /**
      * Copies a file from the machine image. The target gets mode 0755; after an error it does not exist.
      *
      * @throws EnvironmentUnusableException if the image or the file is missing, or writing fails

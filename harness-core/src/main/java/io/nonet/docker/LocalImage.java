@@ -1,6 +1,8 @@
 package io.nonet.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.PullImageResultCallback;
+import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -11,6 +13,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** An image of this host's container engine, to copy to machines that run a Docker engine themselves. */
 public final class LocalImage {
@@ -42,6 +45,23 @@ public final class LocalImage {
                     new LocalImage(docker, docker.inspectImageCmd(name).exec().getId()));
         } catch (NotFoundException | EnvironmentUnusableException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Has this host's engine pull an image. Returns the engine's error; empty if it has the image now. */
+    public static Optional<String> pull(String name, Duration limit) {
+        // Without a tag the engine would pull all.
+        String tagged = name.matches(".*[:@][^/]*") ? name : name + ":latest";
+        try (PullImageResultCallback pulling =
+                EngineConnection.open().pullImageCmd(tagged).exec(new PullImageResultCallback())) {
+            return pulling.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS)
+                    ? Optional.empty()
+                    : Optional.of("not pulled within " + limit.toSeconds() + " s");
+        } catch (DockerException | DockerClientException | EnvironmentUnusableException | IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()).strip());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.of("interrupted");
         }
     }
 

@@ -18,6 +18,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Service;
+import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
@@ -32,6 +33,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -55,12 +57,10 @@ record MachineContainer(
     /** @param withheld the capabilities that the engine cannot grant */
     void create(List<String> withheld) {
         try (CreateContainerCmd create = docker.createContainerCmd(MachineImage.name(topology.versions(node)))) {
-            if (runsDocker()) {
-                docker.createVolumeCmd()
-                        .withName(name() + "-docker")
-                        .withLabels(labels)
-                        .exec();
-            }
+            volumes().keySet().forEach(volume -> docker.createVolumeCmd()
+                    .withName(volume)
+                    .withLabels(labels)
+                    .exec());
             create.withName(name())
                     .withHostName(node.name())
                     .withIpv4Address(address)
@@ -82,9 +82,17 @@ record MachineContainer(
         }
     }
 
-    /** Whether it has a Docker engine of its own, whose images are in a volume. */
-    private boolean runsDocker() {
-        return Service.of(topology, node).contains(Service.DOCKERD);
+    /** The path of each of its volumes, by the volume's name. */
+    private Map<String, String> volumes() {
+        Map<String, String> volumes = new TreeMap<>();
+        if (Service.of(topology, node).contains(Service.DOCKERD)) {
+            // overlay2 does not stack on the container's own overlay file system.
+            volumes.put(name() + "-docker", "/var/lib/docker");
+        }
+        if (node.is(Role.NOMAD_CLIENT)) {
+            volumes.put(topology.name() + "-nonet-shared", HostVolume.SHARED);
+        }
+        return volumes;
     }
 
     static String name(String cluster, String node) {
@@ -121,10 +129,9 @@ record MachineContainer(
                     .map(Capability::valueOf)
                     .toArray(Capability[]::new));
         }
-        if (runsDocker()) { // overlay2 does not stack on the container's own overlay file system.
-            host.withBinds(Bind.parse(name() + "-docker:/var/lib/docker"));
-        }
-        return host;
+        return host.withBinds(volumes().entrySet().stream()
+                .map(volume -> Bind.parse(volume.getKey() + ":" + volume.getValue()))
+                .toList());
     }
 
     /** What the engine lets the machine of a node do; {@link Preflight} tries with the same. */

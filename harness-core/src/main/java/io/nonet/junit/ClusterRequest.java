@@ -177,6 +177,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         if (topology.plainApi() && !found.plainApi()) {
             differences.add("it has no plain API");
         }
+        if (topology.offline() && !found.offline()) {
+            differences.add("it is not offline");
+        }
         for (Agent agent : Agent.values()) {
             if (!acceptsVersions(agent, found)) {
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));

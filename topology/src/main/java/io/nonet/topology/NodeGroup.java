@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  */
 public final class NodeGroup {
     private final String name;
-    private int count = 1;
+    private OptionalInt count = OptionalInt.empty();
+    private List<String> names = List.of();
     private List<String> runs = List.of();
     private Optional<String> datacenter = Optional.empty();
     private Optional<String> nodeClass = Optional.empty();
@@ -47,7 +48,15 @@ public final class NodeGroup {
     /** The number of nodes: 1 to 50. */
     public NodeGroup count(int value) {
         Topology.requireRange("count", value, 1, Topology.MOST_CLIENTS);
-        count = value;
+        count = OptionalInt.of(value);
+        return this;
+    }
+
+    /** The names of the nodes, in place of numbered ones: 1 to 50 DNS labels. They also set the number of nodes. */
+    public NodeGroup names(List<String> values) {
+        Topology.requireRange("names", values.size(), 1, Topology.MOST_CLIENTS);
+        values.forEach(value -> Topology.requireLabel("names", value, Topology.LONGEST_LABEL));
+        names = List.copyOf(values);
         return this;
     }
 
@@ -155,8 +164,15 @@ public final class NodeGroup {
      * @throws TopologyException if they run nothing, or have settings for tasks and are no Nomad clients
      */
     public List<NodeSpec> nodes() {
-        return IntStream.range(0, count)
-                .mapToObj(number -> new NodeSpec(name + "-" + number, NodeSpec.withConsul(runs), settings()))
+        int size = count.orElse(Math.max(1, names.size()));
+        if (!names.isEmpty() && names.size() != size) {
+            throw new TopologyException("count", names.size() + ", the number of names", String.valueOf(size));
+        }
+        return IntStream.range(0, size)
+                .mapToObj(number -> new NodeSpec(
+                        names.isEmpty() ? name + "-" + number : names.get(number),
+                        NodeSpec.withConsul(runs),
+                        settings()))
                 .toList();
     }
 }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param nodeVersions different versions on some of the nodes; if several apply to a node, the last one wins
  * @param acl whether Consul and Nomad deny everything that no token allows
  * @param plainApi whether tasks can also call the agents in plain HTTP
+ * @param offline whether the nodes and their tasks reach nothing but each other
  */
 public record Topology(
         String name,
@@ -44,7 +45,8 @@ public record Topology(
         List<ConfigurationFile> configuration,
         List<NodeVersion> nodeVersions,
         boolean acl,
-        boolean plainApi) {
+        boolean plainApi,
+        boolean offline) {
     static final int MOST_CLIENTS = 50;
     static final int LONGEST_LABEL = 63;
     static final int LONGEST_NAME = 40;
@@ -83,7 +85,7 @@ public record Topology(
         requireExistingNodes(nodeVersions, nodes);
     }
 
-    /** A topology without ACLs and without the plain API. */
+    /** A topology that has neither ACLs nor the plain API, and is not offline. */
     public Topology(
             String name,
             String datacenter,
@@ -106,6 +108,7 @@ public record Topology(
                 drivers,
                 configuration,
                 nodeVersions,
+                false,
                 false,
                 false);
     }
@@ -221,7 +224,8 @@ public record Topology(
                 configuration,
                 others,
                 acl,
-                plainApi);
+                plainApi,
+                offline);
     }
 
     /** The versions that a node runs. */

@@ -36,6 +36,7 @@ public final class TopologyBuilder {
     private boolean consul = true;
     private boolean acl;
     private boolean plainApi;
+    private boolean offline;
     private String name = "nonet";
     private String datacenter = "dc1";
     private String region = "global";
@@ -69,6 +70,7 @@ public final class TopologyBuilder {
         consul = topology.hasConsul();
         acl = topology.acl();
         plainApi = topology.plainApi();
+        offline = topology.offline();
         name = topology.name();
         datacenter = topology.datacenter();
         region = topology.region();
@@ -125,6 +127,14 @@ public final class TopologyBuilder {
         return this;
     }
 
+    /** Replaces all nodes by these. */
+    public TopologyBuilder nodes(List<NodeSpec> values) {
+        names.clear();
+        grouped.clear();
+        grouped.addAll(values);
+        return this;
+    }
+
     /** Whether the cluster has Consul. Without it no node runs a Consul agent, and nodes that were only Consul servers are left out. */
     public TopologyBuilder consul(boolean value) {
         consul = value;
@@ -140,6 +150,12 @@ public final class TopologyBuilder {
     /** Whether tasks can also call Consul on port 8500 and Nomad on port 4646 in plain HTTP. */
     public TopologyBuilder plainApi(boolean value) {
         plainApi = value;
+        return this;
+    }
+
+    /** Whether the nodes and their tasks reach nothing but each other, and look up no name outside. The host still reaches them. */
+    public TopologyBuilder offline(boolean value) {
+        offline = value;
         return this;
     }
 
@@ -234,7 +250,8 @@ public final class TopologyBuilder {
                 files,
                 nodeVersions,
                 acl,
-                plainApi);
+                plainApi,
+                offline);
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }

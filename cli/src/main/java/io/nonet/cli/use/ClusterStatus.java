@@ -335,6 +335,9 @@ public record ClusterStatus(
         if (topology.plainApi()) {
             lines.add("Tasks can also call the agents in plain HTTP, on the ports 8500 and 4646.");
         }
+        if (topology.offline()) {
+            lines.add("Offline: the nodes and their tasks reach only each other.");
+        }
         lines.add("Versions: " + HumanText.versions(topology) + ".");
         lines.add("Cluster " + name() + (ready() ? " is ready" : " is not ready")
                 + expires.map(end -> "; it " + HumanText.expiry(end, now)).orElse("")
@@ -349,7 +352,7 @@ public record ClusterStatus(
      * <pre>{@code
      * {"cluster": "nonet", "ready": true, "problems": [], "expires": "2030-01-01T00:00:00Z" or null,
      *  "versions": {"consul": "1.14.3", "nomad": "1.4.3, nomad-server=1.6.1"},
-     *  "acl": false, "plainApi": false, "datacenters": {"dc1": ["consul-0", …]},
+     *  "acl": false, "plainApi": false, "offline": false, "datacenters": {"dc1": ["consul-0", …]},
      *  "nodes": [{"name": "consul-0", "role": "consul-server", "runs": ["consul-server"], "address": "10.83.7.11", "up": true,
      *             "consul": {"url": "https://127.0.0.1:32801", "leader": true, "status": "alive"},
      *             "nomad": the same, or null where none runs or the machine is down}]}
@@ -361,7 +364,7 @@ public record ClusterStatus(
         problems.forEach(json.putArray("problems")::add);
         json.put("expires", expires.map(Instant::toString).orElse(null));
         topology.versionsByAgent().forEach(json.putObject("versions")::put);
-        json.put("acl", topology.acl()).put("plainApi", topology.plainApi());
+        json.put("acl", topology.acl()).put("plainApi", topology.plainApi()).put("offline", topology.offline());
         ObjectNode datacenters = json.putObject("datacenters");
         for (String datacenter : topology.datacenters()) {
             topology.nodesIn(datacenter).stream().map(NodeSpec::name).forEach(datacenters.putArray(datacenter)::add);

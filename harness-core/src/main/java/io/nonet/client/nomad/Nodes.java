@@ -47,6 +47,15 @@ public final class Nodes {
         return api.get("/v1/node/{node}", id).find(Node.class);
     }
 
+    /** The paths of the host volumes that a node offers, by their names; empty if Nomad does not know the node. */
+    public Map<String, String> hostVolumes(String id) {
+        Map<String, String> paths = new TreeMap<>();
+        api.get("/v1/node/{node}", id).find(ObjectNode.class).ifPresent(node -> node.path("HostVolumes")
+                .forEachEntry(
+                        (name, volume) -> paths.put(name, volume.path("Path").asText())));
+        return paths;
+    }
+
     /** The allocations on this node, including ended ones. */
     public List<Allocation> allocations(String id) {
         return Allocation.inFull(api.get("/v1/node/{node}/allocations", id))

@@ -50,6 +50,11 @@ final class GroupsReader {
     private Map<String, Value> keys(NodeGroup group) {
         Map<String, Value> keys = new LinkedHashMap<>();
         keys.put("count", yaml.number(group::count));
+        keys.put("names", (key, value) -> {
+            List<String> names = new ArrayList<>();
+            texts(names::add).read(key, value);
+            group.names(names);
+        });
         keys.put("runs", (key, value) -> {
             List<String> components = new ArrayList<>();
             texts(components::add).read(key, value);

@@ -73,6 +73,15 @@ public final class TopologyFile {
         return file.yaml.keys();
     }
 
+    /**
+     * The text of a file that describes a topology, with the name of each node.
+     *
+     * @throws IllegalArgumentException if the topology has configuration files
+     */
+    public static String write(Topology topology) {
+        return TopologyWriter.write(topology);
+    }
+
     private Topology read(UnaryOperator<String> files) {
         Map<String, Value> versions = new LinkedHashMap<>();
         Map<String, Value> configuration = new LinkedHashMap<>();
@@ -104,6 +113,7 @@ public final class TopologyFile {
         keys.put("consul", yaml.truth(builder::consul));
         keys.put("acl", yaml.truth(builder::acl));
         keys.put("plain-api", yaml.truth(builder::plainApi));
+        keys.put("offline", yaml.truth(builder::offline));
         yaml.document(keys);
         try {
             counts.forEach(Runnable::run);

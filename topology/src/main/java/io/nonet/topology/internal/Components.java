@@ -23,7 +23,8 @@ public final class Components {
             new NomadClientAgent(),
             new DockerEngine(),
             new Resolver(),
-            new PlainApi());
+            new PlainApi(),
+            new Offline());
 
     /** The name of Consul's agent in client mode, which is the only agent that is no {@link Role}. */
     public static final String CONSUL_CLIENT = "consul-client";

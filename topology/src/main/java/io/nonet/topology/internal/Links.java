@@ -14,9 +14,13 @@ import java.util.stream.Collectors;
 
 /** The node's Toxiproxy, and the packet filter rules that send the agents' connections through it. */
 final class Links implements Component {
+    static final String NAME = "link";
+    /** The service loads them before any agent starts. */
+    static final String RULES = "/etc/nonet/link/rules.nft";
+
     @Override
     public String name() {
-        return "link";
+        return NAME;
     }
 
     @Override
@@ -38,7 +42,7 @@ final class Links implements Component {
     @Override
     public void write(NodeFiles files) {
         files.file("/etc/nonet/link/toxiproxy.json", proxies(files), NodeFiles.PUBLIC);
-        files.file("/etc/nonet/link/rules.nft", packetFilter(files), NodeFiles.PUBLIC);
+        files.append(RULES, packetFilter(files));
         files.reservedPorts.add(Integer.toString(Port.TOXIPROXY_CONTROL.number()));
         files.reservedPorts.add(files.links.get(0).listenPort() + "-"
                 + files.links.get(files.links.size() - 1).listenPort());

@@ -15,4 +15,20 @@ public final class LinuxCapabilities {
             block_suspend audit_read perfmon bpf checkpoint_restore""".split("\\s", -1));
 
     private LinuxCapabilities() {}
+
+    /** What the drivers allow tasks unless {@code allow_caps} replaces it: {@code NomadDefaults} in {@code drivers/shared/capabilities}. */
+    public static final List<String> USUAL = List.of(
+            "audit_write",
+            "chown",
+            "dac_override",
+            "fowner",
+            "fsetid",
+            "kill",
+            "mknod",
+            "net_bind_service",
+            "setfcap",
+            "setgid",
+            "setpcap",
+            "setuid",
+            "sys_chroot");
 }

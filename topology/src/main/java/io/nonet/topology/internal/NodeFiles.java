@@ -125,6 +125,11 @@ public final class NodeFiles {
         files.put(path, new Text(content, mode));
     }
 
+    /** Adds to a file that everybody can read. */
+    void append(String path, String content) {
+        files.merge(path, new Text(content, PUBLIC), (old, more) -> new Text(old.content() + content, PUBLIC));
+    }
+
     /** Sets a variable for the start scripts. The value is not quoted, so it must be nothing that a shell expands. */
     void variable(String name, String value) {
         variables.put(name, value);

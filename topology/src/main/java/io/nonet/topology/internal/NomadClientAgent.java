@@ -20,22 +20,6 @@ import java.util.stream.Stream;
 
 /** Nomad's agent in client mode, which runs tasks. */
 final class NomadClientAgent extends NomadComponent {
-    /** What the drivers allow tasks unless {@code allow_caps} replaces it: {@code NomadDefaults} in {@code drivers/shared/capabilities}. */
-    private static final List<String> USUAL_CAPABILITIES = List.of(
-            "audit_write",
-            "chown",
-            "dac_override",
-            "fowner",
-            "fsetid",
-            "kill",
-            "mknod",
-            "net_bind_service",
-            "setfcap",
-            "setgid",
-            "setpcap",
-            "setuid",
-            "sys_chroot");
-
     @Override
     public String name() {
         return Role.NOMAD_CLIENT.label();
@@ -156,7 +140,7 @@ final class NomadClientAgent extends NomadComponent {
             if (drivers.contains(driver) && !settings.capabilities().isEmpty()) {
                 ArrayNode allowed = config.withObject("/plugin/" + driver.label() + "/config")
                         .putArray("allow_caps");
-                Stream.concat(USUAL_CAPABILITIES.stream(), settings.capabilities().stream())
+                Stream.concat(LinuxCapabilities.USUAL.stream(), settings.capabilities().stream())
                         .distinct()
                         .forEach(allowed::add);
             }

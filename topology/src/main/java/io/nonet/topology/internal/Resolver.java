@@ -8,6 +8,7 @@ import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The resolver of a client's tasks: dnsmasq, which asks the node's Consul agent for names under {@code consul}, and the machine's own
@@ -63,13 +64,24 @@ final class Resolver implements Component {
                 # The host's engine may pass queries on to this address, from inside the node. They must not come back here.
                 ! grep -q 'ExtServers.*[[ ]%s[] ]' /etc/nonet/resolv.conf || nft insert rule ip nonet_dns from_node ip daddr %<s th dport 53 return
                 exec dnsmasq --keep-in-foreground --log-facility=- --conf-file=/dev/null --pid-file= --user=nobody --no-hosts \\
-                    --cache-size=0 --bind-interfaces --listen-address=%s --port=%d --resolv-file=/etc/nonet/resolv.conf --server=/consul/%s
+                    --cache-size=0 --bind-interfaces --listen-address=%s --port=%d %s --server=/consul/%s
                 """.formatted(
                         ENGINE_GATEWAY,
                         DOCKER_HOST,
                         files.address(),
                         PORT,
+                        otherNames(files),
                         hasConsul ? "127.0.0.1#" + Port.CONSUL_DNS.number() : ""));
+    }
+
+    /** The options for names outside of {@code consul}. Offline, only those of the nodes exist. */
+    private static String otherNames(NodeFiles files) {
+        if (!files.topology.offline()) {
+            return "--resolv-file=/etc/nonet/resolv.conf";
+        }
+        return files.topology.nodes().stream()
+                .map(node -> " --host-record=" + node.name() + "," + files.addresses.of(node))
+                .collect(Collectors.joining("", "--no-resolv '--address=/#/'", ""));
     }
 
     private static String packetFilter(String ip) {

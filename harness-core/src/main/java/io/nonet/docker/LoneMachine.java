@@ -1,0 +1,70 @@
+package io.nonet.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.Versions;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A machine without a network, on which no agent runs. It is for the agents' commands, such as the one that parses a job file. */
+public final class LoneMachine implements AutoCloseable {
+    /** After this time it removes itself, in case this process was killed. */
+    private static final Duration LIFETIME = Duration.ofMinutes(30);
+
+    private final TemporaryContainer container;
+    private final Machine machine;
+
+    private LoneMachine(TemporaryContainer container, Machine machine) {
+        this.container = container;
+        this.machine = machine;
+    }
+
+    static LoneMachine start(DockerClient docker, Versions versions) {
+        NodeSpec node = new NodeSpec("lone", Role.NOMAD_SERVER);
+        // The image names certificates that only the nodes of a cluster have.
+        String environment = NodeFiles.versionVariable(Agent.NOMAD) + "=" + versions.nomad()
+                + "\nunset NOMAD_ADDR NOMAD_CACERT NOMAD_CLIENT_CERT NOMAD_CLIENT_KEY\n";
+        TemporaryContainer container = TemporaryContainer.create(
+                docker, MachineImage.id(docker, versions), settings -> settings.withEntrypoint(
+                                "sleep", Long.toString(LIFETIME.toSeconds()))
+                        .withHostConfig(HostConfig.newHostConfig()
+                                .withNetworkMode("none")
+                                .withAutoRemove(true)
+                                .withCapAdd(Capability.SYS_PTRACE)));
+        try {
+            docker.startContainerCmd(container.id()).exec();
+            Machine machine =
+                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of()));
+            machine.write(List.of(new MachineFile(NodeFiles.ENVIRONMENT, environment, NodeFiles.PUBLIC)));
+            return new LoneMachine(container, machine);
+        } catch (DockerException | MachineException e) {
+            container.close();
+            throw new EnvironmentUnusableException(
+                    "The engine cannot start a container: "
+                            + String.valueOf(e.getMessage()).strip(),
+                    "Check the engine's log; nonet doctor checks all requirements.",
+                    e);
+        }
+    }
+
+    public Machine machine() {
+        return machine;
+    }
+
+    @Override
+    public void close() {
+        container.close();
+    }
+}
