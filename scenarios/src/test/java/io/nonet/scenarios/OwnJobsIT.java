@@ -252,7 +252,10 @@ class OwnJobsIT {
         await("healthy after a restart", HEALTHY).untilAsserted(() -> {
             job.requireTasksAlive();
             assertThat(job).hasHealthyAllocations(1);
-            assertThat(job.running().get(0).taskStates().get("main"))
+            // The task may have ended since it looked healthy.
+            assertThat(job.running())
+                    .singleElement()
+                    .extracting(one -> one.taskStates().get("main"))
                     .extracting("restarts")
                     .isEqualTo(1);
         });
