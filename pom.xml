@@ -73,6 +73,8 @@
         <junit.version>5.14.4</junit.version>
         <logback.version>1.6.6</logback.version>
         <nullaway.version>0.13.0</nullaway.version>
+        <re2j.version>1.8</re2j.version>
+        <rgxgen.version>3.1</rgxgen.version>
         <okhttp.version>5.5.1</okhttp.version>
         <open-test-reporting.version>0.2.3</open-test-reporting.version>
         <picocli.version>4.7.7</picocli.version>
@@ -297,6 +299,16 @@
                 <groupId>org.seleniumhq.selenium</groupId>
                 <artifactId>selenium-remote-driver</artifactId>
                 <version>${selenium.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.re2j</groupId>
+                <artifactId>re2j</artifactId>
+                <version>${re2j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.curious-odd-man</groupId>
+                <artifactId>rgxgen</artifactId>
+                <version>${rgxgen.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

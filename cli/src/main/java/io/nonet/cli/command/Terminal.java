@@ -7,6 +7,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
@@ -67,6 +68,11 @@ public final class Terminal {
                 !kind.equals("dumb") && isTerminal(ERRORS),
                 // Any value counts but an empty one: https://no-color.org.
                 environment.getOrDefault("NO_COLOR", "").isEmpty());
+    }
+
+    /** The standard input of this process. */
+    public static InputStream input() {
+        return new FileInputStream(FileDescriptor.in);
     }
 
     /** Whether standard input and standard output are both terminals, so that the user can answer questions. */

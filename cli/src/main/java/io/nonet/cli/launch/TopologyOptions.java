@@ -36,6 +36,17 @@ import picocli.CommandLine.Option;
  * {@code --binaries}. Such a method throws an exception with exit code 64 if the file or an option is wrong.
  */
 public final class TopologyOptions extends CommandOptions {
+    private static final List<String> OF_NODES = List.of(
+            "groups",
+            "consul-servers",
+            "nomad-servers",
+            "nomad-clients",
+            "node-names",
+            "datacenter",
+            "region",
+            "drivers",
+            "configuration");
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -62,6 +73,11 @@ public final class TopologyOptions extends CommandOptions {
             names = "--plain-api",
             description = "Let tasks also call Consul on port 8500 and Nomad on port 4646 in plain HTTP.")
     private boolean plainApi;
+
+    @Option(
+            names = "--offline",
+            description = "Let nothing leave the cluster's network, and look up no name outside of it.")
+    private boolean offline;
 
     @Option(
             names = "--consul",
@@ -95,11 +111,11 @@ public final class TopologyOptions extends CommandOptions {
 
     /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */
     public boolean areGiven() {
-        return config != null
-                || binaries != null
-                || !consul.isEmpty()
-                || !nomad.isEmpty()
-                || !shapeWords().isEmpty();
+        return choosesFileOrVersions() || !shapeWords().isEmpty();
+    }
+
+    private boolean choosesFileOrVersions() {
+        return config != null || binaries != null || !consul.isEmpty() || !nomad.isEmpty();
     }
 
     /** The options that choose nodes and settings, as words of a command line. */
@@ -110,6 +126,9 @@ public final class TopologyOptions extends CommandOptions {
         }
         if (plainApi) {
             words.add("--plain-api");
+        }
+        if (offline) {
+            words.add("--offline");
         }
         return words;
     }
@@ -131,13 +150,52 @@ public final class TopologyOptions extends CommandOptions {
                         .isPresent();
     }
 
+    /** Whether an option or the file names a layout. */
+    public boolean choosesNodes(CliContext context) {
+        return layout != null
+                || read(context)
+                        .filter(found -> found.keys().contains("layout"))
+                        .isPresent();
+    }
+
+    /** Whether Nonet may choose the settings of the clients: there is no {@code --config}, and {@code nonet.yaml} says nothing about them. */
+    public boolean leavesClientsOpen(CliContext context) {
+        return config == null
+                && read(context)
+                        .filter(found -> !Collections.disjoint(found.keys(), OF_NODES))
+                        .isEmpty();
+    }
+
+    /** Checks that a running cluster is offline if the command line asks for that. */
+    public void requireOffline(Topology running) {
+        if (offline && !running.offline()) {
+            throw wrong(
+                    "--offline: cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
+        }
+    }
+
+    /** As if the command line had {@code --offline}. */
+    public void goOffline() {
+        offline = true;
+    }
+
     /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
     public void requireNoneWith(String option) {
-        if (!shapeWords().isEmpty()) {
-            throw wrong(String.join(" ", shapeWords()) + ": expected without " + option
+        requireNone(shapeWords(), option);
+    }
+
+    /** The same, but leaves {@code --offline} to {@link #requireOffline}. */
+    public void requireAtMostOfflineWith(String option) {
+        requireNone(
+                shapeWords().stream().filter(word -> !word.equals("--offline")).toList(), option);
+    }
+
+    private void requireNone(List<String> shape, String option) {
+        if (!shape.isEmpty()) {
+            throw wrong(String.join(" ", shape) + ": expected without " + option
                     + ", since that cluster has its nodes and settings");
         }
-        if (areGiven()) {
+        if (choosesFileOrVersions()) {
             throw wrong("--config, --consul, --nomad, --binaries: expected without " + option
                     + ", since that cluster has its nodes and versions");
         }
@@ -324,6 +382,7 @@ public final class TopologyOptions extends CommandOptions {
         Topology changed = needed.toBuilder()
                 .acl(needed.acl() || source.acl())
                 .plainApi(needed.plainApi() || source.plainApi())
+                .offline(needed.offline() || source.offline())
                 .configuration(source.configuration().toArray(ConfigurationFile[]::new))
                 .build();
         for (Agent agent : Agent.values()) {
@@ -357,6 +416,7 @@ public final class TopologyOptions extends CommandOptions {
         Topology changed = topology.toBuilder()
                 .acl(topology.acl() || acl)
                 .plainApi(topology.plainApi() || plainApi)
+                .offline(topology.offline() || offline)
                 .build();
         for (Agent agent : Agent.values()) {
             for (String asked : versions(agent)) {

@@ -11,6 +11,8 @@ import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NearestWord;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.ReflectionSupport;
 import picocli.CommandLine.Command;
@@ -172,6 +175,9 @@ public final class ScenarioCommand extends CliCommand {
         private @Nullable Path job;
 
         @Mixin
+        private final JobCluster jobCluster = new JobCluster();
+
+        @Mixin
         private final UpgradeOptions upgrade = new UpgradeOptions();
 
         @Mixin
@@ -188,6 +194,10 @@ public final class ScenarioCommand extends CliCommand {
                     .toList();
             if (job == null) {
                 settings.requireNoJobOptions();
+                jobCluster.requireNoOptions("without --job FILE");
+            }
+            if (settings.hasStandIns()) {
+                options.goOffline();
             }
             Optional<OwnJob> ownJob = Optional.ofNullable(job).map(settings::read);
             if (ownJob.isPresent() && !names.contains(ScenarioSettings.OWN_JOB)) {
@@ -200,8 +210,10 @@ public final class ScenarioCommand extends CliCommand {
             Optional<String> cluster = settings.cluster();
             Map<String, Topology> topologies = new HashMap<>();
             if (cluster.isPresent()) {
-                options.requireNoneWith("--cluster");
+                options.requireAtMostOfflineWith("--cluster");
+                jobCluster.requireNoOptions("with --cluster");
                 Topology found = context.open(cluster.get()).topology();
+                options.requireOffline(found);
                 chosen.forEach(scenario -> scenario.requireFit(found));
                 chosen.forEach(scenario -> topologies.put(scenario.name(), found));
                 warn(Release.warnings(found));
@@ -218,6 +230,16 @@ public final class ScenarioCommand extends CliCommand {
                     upgrades.targets()
                             .forEach((agent, version) -> System.setProperty("nonet.upgrade." + agent.label(), version));
                 });
+            });
+            ownJob.filter(any -> cluster.isEmpty()).ifPresent(own -> {
+                List<JobFile> files =
+                        JobSettings.read(own.properties()).stream().toList();
+                topologies.computeIfPresent(ScenarioSettings.OWN_JOB, (name, base) -> jobCluster
+                        .choose(context, options, base, files, true)
+                        .topology());
+                words.computeIfPresent(ScenarioSettings.OWN_JOB, (name, some) -> Stream.concat(
+                                some.stream(), jobCluster.words().stream())
+                        .toList());
             });
             settings.apply(context.workingDirectory(), ownJob, words, keep);
             return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();

@@ -4,6 +4,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Keep;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,9 +79,22 @@ final class ScenarioSettings extends CommandOptions {
     @Option(
             names = "--volume",
             paramLabel = "NAME=FOLDER",
-            description = "A host volume that the job mounts. Each client gets a copy of the folder; NAME= creates an"
-                    + " empty volume. Repeatable.")
+            description =
+                    "The content of a host volume, or of a path that a task binds. The clients get a copy of the folder. Repeatable. Default: empty.")
     private Map<String, String> volumes = new LinkedHashMap<>();
+
+    @Option(
+            names = "--volume-on",
+            paramLabel = "NAME=WHERE",
+            description =
+                    "Which clients have a volume: each (a copy of its own), one, or shared (as with NFS). Repeatable. Default: each, and shared for a CSI volume.")
+    private Map<String, String> sharing = new LinkedHashMap<>();
+
+    @Option(
+            names = "--stand-ins",
+            description =
+                    "Test the job file without the application: a small server runs in place of each task, and missing values are made up. Implies --offline.")
+    private boolean standIns;
 
     @Option(
             names = "--registry-mirror",
@@ -116,6 +130,10 @@ final class ScenarioSettings extends CommandOptions {
     /** The existing cluster; empty if new ones are launched. */
     Optional<String> cluster() {
         return Optional.ofNullable(cluster).map(ClusterCommand::requireValid);
+    }
+
+    boolean hasStandIns() {
+        return standIns;
     }
 
     Optional<Long> seed() {
@@ -177,6 +195,11 @@ final class ScenarioSettings extends CommandOptions {
             String source = folder.isEmpty() ? "" : absolute(Path.of(folder));
             own.add("volume", "." + name, source, name + "=" + source);
         });
+        new TreeMap<>(sharing).forEach((name, where) -> own.add("volume-on", "." + name, where, name + "=" + where));
+        if (standIns) {
+            own.properties().setProperty("nonet.job.stand-ins", "true");
+            own.words().add("--stand-ins");
+        }
         // The address may contain a password.
         Optional.ofNullable(mirror).ifPresent(url -> own.add("registry-mirror", "", url, "…"));
         Optional.ofNullable(login)
@@ -188,6 +211,11 @@ final class ScenarioSettings extends CommandOptions {
                 .map(ScenarioSettings::absolute)
                 .ifPresent(file -> own.add("payload", "", file, file));
         return own;
+    }
+
+    /** A job file with these options. */
+    JobFile applyTo(JobFile file) {
+        return JobSettings.apply(of(Path.of("")).properties(), file);
     }
 
     /** The options for a job as words of a command line, without values that may be secret. */

@@ -10,10 +10,15 @@ import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cli.test.TrialRunner.Ended;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.junit.Story;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.trial.Trial;
-import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "try",
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
-            "Runs job files on a new cluster, which is removed afterwards. Disturbs the jobs in one way"
+            "Runs job files on a new cluster that fits them, which is removed afterwards. Disturbs the jobs in one way"
                     + " after another while clients send requests to their services. Prints what they survived, what"
                     + " was asked and what nobody checked, and the lines to change; run the command again to verify them.",
             "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
@@ -43,6 +48,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./nonet try web.nomad",
             "  ./nonet try web.nomad api.nomad --against drained-client,rolling-update",
+            "  ./nonet try --dry-run jobs/",
+            "  nomad job inspect web | ./nonet try - --stand-ins",
             "  ./nonet try web.nomad --layout three --plain-api",
             "  ./nonet try jobs/ --parallel 3 --request 'shop POST /orders item=7'",
             "  ./nonet try db.nomad --max-outage 60s --check ./write-then-read.sh",
@@ -58,16 +65,17 @@ public final class TryCommand extends CliCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "A job file, of type service or system: HCL as for nomad job run, or JSON as nomad job run"
-                    + " -output prints it. Several files, or a folder with some, run together.")
+            description =
+                    "A job file: HCL as for nomad job run, or JSON as nomad job inspect prints it; - reads standard input. Several files, or a folder with some, run together.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--against",
             paramLabel = "LIST",
-            description = "Disturbances, separated by commas, or all; docs/try.md lists them. Default: killed-task,"
-                    + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
-                    + " lost-nomad-leader.")
+            description =
+                    "Disturbances, separated by commas, or all; docs/try.md lists them. none only starts the jobs, batch jobs too. Default: killed-task,"
+                            + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
+                            + " lost-nomad-leader.")
     private String against = "";
 
     @Option(
@@ -119,6 +127,15 @@ public final class TryCommand extends CliCommand {
     @Option(names = "--json", description = "Print the result as one JSON object.")
     private boolean json;
 
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Launch no cluster. Tell of each job whether it can run, on what cluster, and what is missing. Searches folders below, too. Exits with 1 if one cannot run.")
+    private boolean dryRun;
+
+    @Mixin
+    private final JobCluster jobCluster = new JobCluster();
+
     @Mixin
     private final ScenarioSettings settings = new ScenarioSettings();
 
@@ -128,16 +145,31 @@ public final class TryCommand extends CliCommand {
     @Override
     public Integer call() {
         List<Disturbance> asked = Disturbance.chosen(against);
-        long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
-        Trial trial = trial().seed(seed);
-        Topology topology = topology();
-        List<Disturbance> disturbances = possible(topology, asked);
-        trial.against(disturbances);
-        if (settings.cluster().isEmpty()) {
-            context.buildNonDefaultImages(topology);
+        if (settings.hasStandIns()) {
+            options.goOffline();
         }
+        if (dryRun) {
+            return dryRun();
+        }
+        long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
+        // Reads all files, to find errors before a cluster is launched.
+        List<JobFile> jobs = JobPaths.expand(context.workingDirectory(), files).stream()
+                .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
+                .toList();
+        Trial trial = trial(jobs, asked).seed(seed);
+        Topology base = topology();
+        List<Disturbance> disturbances = possible(base, asked);
+        trial.against(disturbances);
+        FittedCluster fitted;
+        try {
+            fitted = fit(base, jobs, asked.isEmpty());
+        } catch (JobFileException e) {
+            TrialResult refused = new TrialResult(Verdict.INCONCLUSIVE, Story.reason(e), List.of(), List.of());
+            return print(refused, new TryOutput.Setting(List.of(), asked.isEmpty()), Optional.empty(), ExitCode.USAGE);
+        }
+        Topology topology = fitted.topology();
         ScenarioSettings.logNoFailures();
-        int clusters = Math.min(parallel, disturbances.size());
+        int clusters = Math.max(1, Math.min(parallel, disturbances.size()));
         int processors = Runtime.getRuntime().availableProcessors();
         if (clusters > processors) {
             warn(List.of(clusters + " clusters on " + HumanText.count(processors, "processor")
@@ -151,25 +183,49 @@ public final class TryCommand extends CliCommand {
                 .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
                         .filter(Files::exists)
                         .orElse(index));
-        warn(ended.result().warnings());
-        if (json) {
-            terminal.print(TryOutput.json(job, ended.result(), page).toPrettyString());
-        } else if (ended.exitCode() != ExitCode.USAGE) {
-            TryOutput.lines(ended.result(), context.workingDirectory()).forEach(terminal::print);
-            page.ifPresent(path -> terminal.print("report: " + path));
-        }
-        if (ended.exitCode() == ExitCode.USAGE) {
-            terminal.say("nonet: " + ended.result().reason());
-        }
-        return ended.exitCode();
+        return print(ended.result(), new TryOutput.Setting(fitted.assumed(), asked.isEmpty()), page, ended.exitCode());
     }
 
-    /** Reads all files, to find errors before a cluster is launched. */
-    private Trial trial() {
+    private int dryRun() {
+        if (settings.cluster().isPresent()) {
+            throw wrong(
+                    "--dry-run: expected without --cluster, since it uses none; give its topology file with --config");
+        }
+        Topology base = topology();
+        context.buildNonDefaultImages(base);
+        return new DryRunner(context, settings, options, jobCluster).run(files, base, json);
+    }
+
+    private FittedCluster fit(Topology base, List<JobFile> jobs, boolean withBatchJobs) {
+        if (settings.cluster().isPresent()) {
+            return new FittedCluster(base, List.of(), List.of());
+        }
+        context.buildNonDefaultImages(base);
+        return jobCluster.choose(context, options, base, jobs, withBatchJobs);
+    }
+
+    private int print(TrialResult result, TryOutput.Setting setting, Optional<Path> page, int exitCode) {
+        warn(result.warnings());
+        if (json) {
+            terminal.print(TryOutput.json(files.get(0).toString(), result, setting, page)
+                    .toPrettyString());
+        } else if (exitCode != ExitCode.USAGE) {
+            TryOutput.lines(result, setting, context.workingDirectory()).forEach(terminal::print);
+            page.ifPresent(path -> terminal.print("report: " + path));
+        }
+        if (exitCode == ExitCode.USAGE) {
+            terminal.say("nonet: " + result.reason());
+        }
+        return exitCode;
+    }
+
+    private Trial trial(List<JobFile> jobs, List<Disturbance> asked) {
+        if (asked.isEmpty() && (check != null || !requests.isEmpty())) {
+            throw wrong((check == null ? "--request" : "--check")
+                    + ": expected with a disturbance, since --against none only starts the jobs");
+        }
         List<ServiceRequest> parsed = requests.stream().map(this::request).toList();
-        Trial trial = Trial.of(JobPaths.expand(context.workingDirectory(), files).stream()
-                .map(file -> JobSettings.read(settings.of(file).properties()).orElseThrow())
-                .toList());
+        Trial trial = Trial.of(jobs);
         parsed.forEach(trial::request);
         Optional.ofNullable(service).ifPresent(trial::service);
         Optional.ofNullable(requestTimeout).ifPresent(trial::requestTimeout);
@@ -202,11 +258,13 @@ public final class TryCommand extends CliCommand {
         if (cluster.isEmpty()) {
             return options.temporary(scenario.topology().name(), context);
         }
-        options.requireNoneWith("--cluster");
+        options.requireAtMostOfflineWith("--cluster");
+        jobCluster.requireNoOptions("with --cluster");
         if (parallel > 1) {
             throw wrong("--parallel: expected without --cluster, since it launches its clusters");
         }
         Cluster running = context.open(cluster.get());
+        options.requireOffline(running.topology());
         FaultyCluster.requireNoFaults(running);
         return running.topology();
     }
@@ -242,8 +300,10 @@ public final class TryCommand extends CliCommand {
     /** The command line for the run file. An ellipsis replaces values that may be secret. */
     private String repeatCommand(long seed, Topology topology) {
         List<String> words = new ArrayList<>();
-        files.forEach(file -> words.add(context.workingDirectory().resolve(file).toString()));
+        files.forEach(file -> words.add(
+                (file.equals(JobPaths.INPUT) ? file : context.workingDirectory().resolve(file)).toString()));
         words.addAll(settings.jobOptions());
+        words.addAll(jobCluster.words());
         BiConsumer<String, Object> add = (option, value) -> words.addAll(List.of(option, value.toString()));
         add.accept("--seed", seed);
         Optional.of(against).filter(list -> !list.isEmpty()).ifPresent(list -> add.accept("--against", list));

@@ -28,24 +28,35 @@ import org.jspecify.annotations.Nullable;
 final class TryOutput {
     private TryOutput() {}
 
+    /**
+     * What the command knows about a trial, and its result does not.
+     *
+     * @param assumed what the cluster had for the jobs
+     * @param onlyStarts whether no disturbance was asked for
+     */
+    record Setting(List<String> assumed, boolean onlyStarts) {}
+
     /** A table of all disturbances, what was found in each, what the verdict covers, what to change, and the verdict. */
-    static List<String> lines(TrialResult result, Path workingDirectory) {
+    static List<String> lines(TrialResult result, Setting setting, Path workingDirectory) {
         List<JobTried> tried = result.disturbances();
         List<String> lines = new ArrayList<>();
         if (!tried.isEmpty()) {
             lines.addAll(table(tried));
             lines.addAll(findings(tried));
-            lines.addAll(list("Asked:", Survival.asked(tried)));
-            lines.addAll(list("Not checked:", Survival.notChecked(tried)));
-            tried.stream()
-                    .collect(Collectors.groupingBy(TryOutput::file, LinkedHashMap::new, Collectors.toList()))
-                    .forEach((file, own) -> lines.addAll(advice(shown(file, workingDirectory), own)));
+        }
+        lines.addAll(list("Assumed:", setting.assumed()));
+        lines.addAll(list("Made up:", result.substitutes().madeUp()));
+        lines.addAll(list("Asked:", Survival.asked(tried)));
+        lines.addAll(list("Not checked:", notChecked(result, setting)));
+        tried.stream()
+                .collect(Collectors.groupingBy(TryOutput::file, LinkedHashMap::new, Collectors.toList()))
+                .forEach((file, own) -> lines.addAll(advice(shown(file, workingDirectory), own)));
+        if (!lines.isEmpty()) {
             lines.add("");
         }
-        String word = word(result);
-        lines.add("Result: " + word + ".");
+        lines.add("Result: " + word(result, setting) + (result.substitutes().standIns() ? ", with stand-ins." : "."));
         boolean isExplained = tried.stream().anyMatch(one -> !Survival.survived(one) && !one.cameBackUnchecked());
-        if (!result.survived() && !isExplained) {
+        if ((!result.survived() && !isExplained) || setting.onlyStarts()) {
             result.reason().lines().forEach(line -> lines.addAll(wrap(line)));
         }
         return lines;
@@ -133,7 +144,7 @@ final class TryOutput {
         return tried.details().map(Details::file).orElse("the job file");
     }
 
-    private static String shown(String file, Path workingDirectory) {
+    static String shown(String file, Path workingDirectory) {
         String folder = workingDirectory + File.separator;
         return file.startsWith(folder) ? file.substring(folder.length()) : file;
     }
@@ -146,7 +157,23 @@ final class TryOutput {
                 .toList();
     }
 
-    private static String word(TrialResult result) {
+    private static List<String> notChecked(TrialResult result, Setting setting) {
+        Stream<String> undisturbed = Stream.of(
+                        "whether the job survives anything: nothing disturbed it, and it got no request")
+                .filter(any -> setting.onlyStarts() && result.survived());
+        return Stream.of(
+                        result.substitutes().notChecked().stream(),
+                        Survival.notChecked(result.disturbances()).stream(),
+                        undisturbed)
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    private static String word(TrialResult result, Setting setting) {
+        if (setting.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
+            return result.survived() ? "healthy" : "not healthy";
+        }
         List<JobTried> tried = result.disturbances();
         boolean unchecked = !tried.isEmpty() && tried.stream().allMatch(JobTried::cameBackUnchecked);
         return unchecked ? Survival.UNCHECKED : Survival.result(result.verdict());
@@ -158,11 +185,16 @@ final class TryOutput {
      * @param job the first file or folder of the command line
      * @param page the run's report; empty if it could not be written
      */
-    static ObjectNode json(String job, TrialResult result, Optional<Path> page) {
+    static ObjectNode json(String job, TrialResult result, Setting setting, Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("job", job);
-        json.put("survived", survived(result.verdict())).put("result", word(result));
+        json.put("survived", (setting.onlyStarts() && result.survived()) ? null : survived(result.verdict()))
+                .put("result", word(result, setting));
         json.put("reason", result.reason());
-        addCoverage(json, result.disturbances());
+        Survival.asked(result.disturbances()).forEach(json.putArray("asked")::add);
+        notChecked(result, setting).forEach(json.putArray("notChecked")::add);
+        setting.assumed().forEach(json.putArray("assumed")::add);
+        json.put("standIns", result.substitutes().standIns());
+        result.substitutes().madeUp().forEach(json.putArray("madeUp")::add);
         ArrayNode disturbances = json.putArray("disturbances");
         for (List<JobTried> ofJobs : Survival.byDisturbance(result.disturbances())) {
             ObjectNode row =

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TryOutputTest {
+    private static final TryOutput.Setting PLAIN = new TryOutput.Setting(List.of(), false);
+
     private static final Advice ADVICE =
             new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}");
 
@@ -44,7 +46,8 @@ class TryOutputTest {
             }
         });
 
-        ObjectNode now = TryOutput.json("web.nomad", result(tried), Optional.of(Path.of("runs/latest/report.html")));
+        ObjectNode now =
+                TryOutput.json("web.nomad", result(tried), PLAIN, Optional.of(Path.of("runs/latest/report.html")));
 
         ObjectNode released = (ObjectNode)
                 new ObjectMapper().readTree(samples.resolve("result.json").toFile());
@@ -60,6 +63,7 @@ class TryOutputTest {
                         tried("drained-client", Verdict.FAILED, 123_456, List.of(ADVICE)),
                         tried("rolling-update", Verdict.FAILED, 1, List.of(ADVICE)),
                         tried("full-disk", Verdict.UNSUPPORTED, 0, List.of()))),
+                PLAIN,
                 Path.of("/jobs"));
         assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
         assertThat(lines.get(1)).matches("isolated-consul-leader +yes +0 of 123456 +0.3 s +61.2 s +–");
@@ -79,6 +83,7 @@ class TryOutputTest {
                                 tried("killed-task", Verdict.PASSED, 2, List.of()),
                                 tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE)),
                                 tried("lost-client", Verdict.VACUOUS, 2, List.of()))),
+                        PLAIN,
                         Optional.empty())
                 .path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").toString()).containsExactly("true", "false", "null");
@@ -94,13 +99,13 @@ class TryOutputTest {
                 ofJob("lost-client", "web", Verdict.PASSED),
                 ofJob("lost-client", "db", Verdict.FAILED)));
 
-        assertThat(TryOutput.lines(result, Path.of("/jobs")).subList(1, 4))
+        assertThat(TryOutput.lines(result, PLAIN, Path.of("/jobs")).subList(1, 4))
                 .map(line -> line.replaceAll(" +", " "))
                 .satisfiesExactly(
                         row -> assertThat(row).startsWith("killed-task all yes 2 of 20"),
                         row -> assertThat(row).startsWith("lost-client web yes 1 of 10"),
                         row -> assertThat(row).startsWith("lost-client db no 1 of 10"));
-        JsonNode rows = TryOutput.json("jobs", result, Optional.empty()).path("disturbances");
+        JsonNode rows = TryOutput.json("jobs", result, PLAIN, Optional.empty()).path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").asText()).containsExactly("true", "false");
         assertThat(rows.get(1).path("jobs"))
                 .extracting(job -> job.path("survived").asText())
@@ -125,8 +130,9 @@ class TryOutputTest {
         RunIndex.writeReports(folder, "try", List.of(record.folder().runFile()));
 
         assertThat(List.of(
-                        String.join("\n", TryOutput.lines(result, folder)),
-                        TryOutput.json("worker.nomad", result, Optional.empty()).toString(),
+                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
+                        TryOutput.json("worker.nomad", result, PLAIN, Optional.empty())
+                                .toString(),
                         Files.readString(record.folder().path().resolve("report.html"))))
                 .allSatisfy(text -> assertThat(text)
                         .contains("not checked", "use --check", "a question", "its work", "two copies"));

@@ -8,6 +8,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.ProgramImage;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;

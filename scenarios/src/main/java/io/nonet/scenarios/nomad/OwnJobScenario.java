@@ -72,6 +72,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     void survivesOrCompletes() {
         JobFile file = JobSettings.read().orElseGet(() -> JobFile.shipped("web"));
         PlannedJob planned = step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, file));
+        planned.substitutes().notChecked().forEach(thing -> story.warn("Not checked: " + thing + "."));
         try {
             if (planned.endsByItself()) {
                 runToEnd(planned, file.needs().dispatch());

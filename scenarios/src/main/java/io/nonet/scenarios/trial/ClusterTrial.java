@@ -12,6 +12,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.NomadConsulComparison;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Release;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -54,8 +55,9 @@ final class ClusterTrial {
     private final List<JobTried> suspected = new ArrayList<>();
 
     private List<String> missingServices = List.of();
+    private Substitutes substitutes = Substitutes.NONE;
 
-    /** The verdict of a trial that could not go on, and why. */
+    /** The verdict of a trial that only starts its jobs, or could not go on, and why. */
     record Ending(Verdict verdict, String reason) {}
 
     /** @param recorder records a result, and returns it without secrets */
@@ -67,6 +69,10 @@ final class ClusterTrial {
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
         this.began = cluster.timeline().nanos();
+    }
+
+    Substitutes substitutes() {
+        return substitutes;
     }
 
     /** The results so far. */
@@ -88,10 +94,11 @@ final class ClusterTrial {
                             .map(ServiceRequest::body)
                             .filter(body -> body.length() >= SHORTEST_SECRET)
                             .toList());
-            Jobs jobs = Jobs.plan(cluster, trial.files);
+            Jobs jobs = Jobs.plan(cluster, trial.files, trial.onlyStarts());
+            substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<Probe> probes = Probe.choose(jobs.groups(), trial.service, trial.requests);
             queue.removeIf(disturbance -> !disturbance.appliesTo(jobs.groups()));
-            if (queue.isEmpty()) {
+            if (queue.isEmpty() && !trial.onlyStarts()) {
                 return Optional.empty();
             }
             missingServices = jobs.missingServices(jobs.groups());
@@ -145,6 +152,13 @@ final class ClusterTrial {
         if (failedStart.isPresent()) {
             return failedStart;
         }
+        if (trial.onlyStarts()) {
+            return Optional.of(new Ending(
+                    Verdict.PASSED,
+                    jobs.all.stream()
+                            .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
+                            .collect(Collectors.joining(" "))));
+        }
         Disks disks = new Disks(cluster, jobs);
         Set<String> disturbed = ConcurrentHashMap.newKeySet();
         try (Clients clients = new Clients(cluster, jobs, probes.size(), disturbed::contains)) {
@@ -165,7 +179,7 @@ final class ClusterTrial {
 
     private Optional<Ending> start(Jobs jobs) {
         try (ClusterWatch watch = new ClusterWatch(cluster, node -> false)) {
-            return jobs.start()
+            return jobs.start(!trial.onlyStarts())
                     .map(problem -> new Ending(
                             missingServices.isEmpty() && watch.trouble().isEmpty()
                                     ? Verdict.FAILED
@@ -243,7 +257,7 @@ final class ClusterTrial {
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));
         setup.jobs().remove();
-        setup.jobs().start().ifPresent(problem -> {
+        setup.jobs().start(true).ifPresent(problem -> {
             throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
         });
         setup.disks().read();

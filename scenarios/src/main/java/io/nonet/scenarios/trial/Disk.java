@@ -4,6 +4,7 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.scenarios.workload.internal.JobParts;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,16 +88,16 @@ record Disk(Allocation allocation, Set<String> storages, Map<String, File> files
         return new Disk(allocation, storages, files);
     }
 
-    /** Only an allocation's own disk can move to another client. */
+    /** Only an allocation's own disk can move to another client, and only the shared folder is on all. */
     private static String storage(Allocation allocation, String name) {
-        return name.startsWith("disk ") ? name : allocation.nodeName() + " " + name;
+        return name.startsWith("disk ") || name.contains("nonet-shared/") ? name : allocation.nodeName() + " " + name;
     }
 
     /** The paths that tasks without a file system of their own name. Nothing else tells where on the client they write. */
     static List<String> hostPaths(Group group) {
         return group.tasks()
                 .filter(task -> text(task, "Driver").equals("raw_exec"))
-                .flatMap(Lookup::texts)
+                .flatMap(JobParts::texts)
                 .flatMap(text -> PATH.matcher(text).results().map(MatchResult::group))
                 .filter(path -> !OF_THE_NODE.matcher(path).matches())
                 .distinct()

@@ -43,6 +43,7 @@ public enum Disturbance {
     LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem()));
 
     private static final String ALL = "all";
+    private static final String NONE = "none";
 
     /** Those that every job must expect. */
     private static final List<Disturbance> USUAL = List.of(
@@ -97,6 +98,12 @@ public enum Disturbance {
                 .findFirst();
     }
 
+    /** Whether Nomad would run the client's instances elsewhere. */
+    boolean takesAClientAway() {
+        return Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT)
+                .contains(this);
+    }
+
     /** Whether these groups have anything that it affects. */
     boolean appliesTo(List<Group> groups) {
         return this != RESTARTED_DOCKER || groups.stream().anyMatch(group -> group.uses("docker"));
@@ -105,12 +112,15 @@ public enum Disturbance {
     /**
      * Parses the option {@code --against}.
      *
-     * @param list labels separated by commas, or {@code all}; blank for those that every job must expect
+     * @param list labels separated by commas, {@code all} or {@code none}; blank for those that every job must expect
      * @throws JobFileException if a label is unknown; lists the known ones
      */
     public static List<Disturbance> chosen(String list) {
         if (list.isBlank()) {
             return USUAL;
+        }
+        if (list.strip().equals(NONE)) {
+            return List.of();
         }
         Set<String> wanted =
                 Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
@@ -119,8 +129,8 @@ public enum Disturbance {
                 .filter(word -> !word.equals(ALL) && !known.contains(word))
                 .findFirst()
                 .ifPresent(word -> {
-                    throw new JobFileException("--against: expected " + ALL + " or some of " + String.join(", ", known)
-                            + ", found '" + word + "'");
+                    throw new JobFileException("--against: expected " + NONE + ", " + ALL + " or some of "
+                            + String.join(", ", known) + ", found '" + word + "'");
                 });
         return Arrays.stream(values())
                 .filter(one -> wanted.contains(ALL) || wanted.contains(one.label()))

@@ -10,10 +10,17 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.scenarios.workload.internal.ClientProperties;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.scenarios.workload.internal.Placement;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,10 +37,14 @@ final class Job {
 
     final RunningJob running;
     final List<Group> groups;
+    final Substitutes substitutes;
+    final JobNeeds.Dispatch dispatch;
 
-    Job(Cluster cluster, String file, PlannedJob planned) {
+    Job(Cluster cluster, JobFile file, PlannedJob planned) {
         JobSpec spec = planned.spec();
-        this.file = file;
+        this.file = file.name();
+        this.substitutes = planned.substitutes();
+        this.dispatch = file.needs().dispatch();
         this.running = new RunningJob(cluster, spec);
         this.groups = JobParts.groups(spec).stream()
                 .map(group -> new Group(
@@ -59,6 +70,28 @@ final class Job {
 
     boolean isSystem() {
         return spec().type().equals("system");
+    }
+
+    boolean isBatch() {
+        return spec().type().endsWith("batch");
+    }
+
+    /** The only client that a group's constraints allow, in a cluster of several. */
+    Optional<NodeSpec> onlyClientOf(Group group) {
+        Topology topology = running.cluster().topology();
+        List<NodeSpec> allowed = ClientProperties.allowing(topology, spec().json(), group.json).stream()
+                .filter(client ->
+                        Mounts.volumes(group.json).stream().allMatch(name -> mayHaveVolume(topology, client, name)))
+                .toList();
+        return allowed.size() == 1 && topology.nomadClients().size() > 1 && !isSystem()
+                ? Optional.of(allowed.get(0))
+                : Optional.empty();
+    }
+
+    private static boolean mayHaveVolume(Topology topology, NodeSpec client, String name) {
+        Predicate<NodeSpec> has = node -> node.client().hostVolumes().stream()
+                .anyMatch(volume -> volume.name().equals(name));
+        return has.test(client) || topology.nomadClients().stream().noneMatch(has);
     }
 
     boolean deploymentMayHang() {

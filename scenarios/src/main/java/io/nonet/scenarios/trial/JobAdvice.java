@@ -14,12 +14,14 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What to change in the file of a job that did not survive. Advises only what would have helped, and is not in the file yet. */
@@ -249,6 +251,38 @@ final class JobAdvice {
                                         + " instance that has stopped. Keep tasks running until Consul has told everybody.",
                                 advice.lines()))
                         .toList();
+    }
+
+    /** What follows from the file alone: the changes that a failure during a drain or an update would lead to. */
+    static List<Advice> forFile(JobSpec spec, String nomad) {
+        Set<String> withServices = Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream())
+                .map(JobService::group)
+                .collect(Collectors.toSet());
+        return JobParts.groups(spec).stream()
+                .filter(group ->
+                        withServices.contains(name(group)) && !spec.type().endsWith("batch"))
+                .flatMap(group -> Stream.of(DRAINED_CLIENT, ROLLING_UPDATE)
+                        .map(one -> new Symptoms(
+                                one,
+                                1,
+                                false,
+                                isSystem(spec.json()),
+                                JobParts.count(group),
+                                false,
+                                Optional.empty(),
+                                false))
+                        .flatMap(symptoms ->
+                                of(
+                                        symptoms,
+                                        spec.with(job ->
+                                                job.putArray("TaskGroups").add(group)),
+                                        nomad)
+                                        .stream()))
+                // The later sentences tell what was seen.
+                .map(advice ->
+                        new Advice(advice.stanza(), advice.why().replaceFirst("(?<=\\.) .*", ""), advice.lines()))
+                .distinct()
+                .toList();
     }
 
     private static String lines(Rule rule, JsonNode group, Symptoms symptoms) {

@@ -4,6 +4,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobTimes;
@@ -12,6 +13,7 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
+import io.nonet.scenarios.workload.internal.ClosedPorts;
 import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,10 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
 final class Jobs {
+    private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
+
     /** In the order of their files. */
     final List<Job> all;
 
@@ -43,16 +49,20 @@ final class Jobs {
     /**
      * Plans the jobs in these files. Of several, those that end by themselves are left out with a warning.
      *
+     * @param withBatchJobs whether those are taken like the others
      * @throws JobFileException if a file is wrong, the clients cannot run its job, or two jobs have the same id
      */
-    static Jobs plan(Cluster cluster, List<JobFile> files) {
+    static Jobs plan(Cluster cluster, List<JobFile> given, boolean withBatchJobs) {
         Story story = new Story(cluster.timeline());
-        List<JobFile> lasting = files.size() == 1 ? files : withoutBatchJobs(cluster, story, JobFiles.together(files));
+        List<JobFile> together = JobFile.together(given);
+        List<JobFile> files =
+                given.size() == 1 || withBatchJobs ? together : withoutBatchJobs(cluster, story, together);
         Map<String, Job> byId = new LinkedHashMap<>();
-        for (JobFile file : JobFiles.configuringClientsOnce(lasting)) {
-            PlannedJob planned =
-                    story.step("plan job file " + file.name(), () -> PlannedJob.planLasting(cluster, file));
-            Job other = byId.put(planned.spec().id(), new Job(cluster, file.name(), planned));
+        for (JobFile file : JobFiles.configuringClientsOnce(files)) {
+            PlannedJob planned = story.step(
+                    "plan job file " + file.name(),
+                    () -> withBatchJobs ? PlannedJob.planWork(cluster, file) : PlannedJob.planLasting(cluster, file));
+            Job other = byId.put(planned.spec().id(), new Job(cluster, file, planned));
             if (other != null) {
                 throw new JobFileException(
                         file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
@@ -63,7 +73,10 @@ final class Jobs {
 
     private static List<JobFile> withoutBatchJobs(Cluster cluster, Story story, List<JobFile> files) {
         List<JobFile> batch = files.stream()
-                .filter(file -> file.parse(cluster).type().endsWith("batch"))
+                .filter(file -> AdaptedJob.of(file, one -> one.parse(cluster))
+                        .spec()
+                        .type()
+                        .endsWith("batch"))
                 .toList();
         if (batch.size() == files.size()) {
             return files;
@@ -149,26 +162,64 @@ final class Jobs {
     }
 
     /**
-     * Starts the jobs, and waits until they are healthy and their deployments have ended.
+     * Starts the jobs, and waits until they are healthy, or done if they are batch jobs.
      *
+     * @param awaitsDeployments whether also to wait until these have ended
      * @return why a job does not start; empty if all did
      * @throws JobFileException if the cluster has no room for all jobs together
      */
-    Optional<String> start() {
+    Optional<String> start(boolean awaitsDeployments) {
         for (List<Job> wave : waves(all, Job::looksUp)) {
             wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
             for (Job job : wave) {
-                Optional<String> problem = awaitStart(job);
+                Optional<String> problem = job.isBatch() ? awaitEnd(job) : awaitStart(job);
                 if (problem.isPresent()) {
-                    return Optional.of("Job " + job.id() + " does not start: " + problem.get());
+                    return Optional.of("Job " + job.id()
+                            + (job.isBatch() ? " does not complete: " : " does not start: ") + problem.get()
+                            + ClosedPorts.of(job.spec()).stream()
+                                    .map(sentence -> "\n" + sentence)
+                                    .collect(Collectors.joining()));
                 }
             }
         }
-        Optional<String> problem = awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
-        if (problem.isEmpty()) {
+        Jobs lasting =
+                new Jobs(cluster, all.stream().filter(job -> !job.isBatch()).toList());
+        Optional<String> problem = lasting.all.isEmpty()
+                ? Optional.empty()
+                : lasting.awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
+        if (problem.isEmpty() && awaitsDeployments) {
             all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
         }
         return problem.map(words -> "The job does not stay healthy: " + words);
+    }
+
+    /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
+    private Optional<String> awaitEnd(Job job) {
+        RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
+        AtomicReference<String> lastReport = new AtomicReference<>("");
+        StartWatch watch = new StartWatch(work, words -> story.step(words, () -> lastReport.set(". " + words)));
+        try {
+            return waits.until("job " + job.id() + " is done", LONGEST_WORK, () -> {
+                // Before the look, which then explains a failure.
+                boolean isOver = work.isOver();
+                watch.look();
+                long complete = work.allocations().stream()
+                        .filter(one -> one.clientStatus().equals("complete"))
+                        .count();
+                Optional<String> missing = Optional.of(
+                                complete + " of " + job.count() + " allocations have completed" + lastReport.get())
+                        .filter(any -> complete < job.count());
+                if (isOver
+                        && missing.isPresent()
+                        && work.allocations().stream()
+                                .anyMatch(one -> one.clientStatus().equals("failed"))) {
+                    throw new GivenUp(missing.get());
+                }
+                return missing;
+            });
+        } catch (TaskEndedException | GivenUp e) {
+            return Optional.of(Story.reason(e));
+        }
     }
 
     private Optional<String> awaitStart(Job job) {

@@ -70,6 +70,9 @@ final class Judge {
             advice.addAll(hasFailed ? diagnosis.advice() : diagnosis.adviceToASurvivor());
         }
 
+        if (disturbance.takesAClientAway()) {
+            job.groups.forEach(this::notePinned);
+        }
         Coverage coverage = Coverage.of(
                 job.groups, setup.clients().traffic().keySet(), setup.check().isPresent());
         Ruling ruling = rule(coverage, missingServices);
@@ -87,12 +90,25 @@ final class Judge {
                         job.id(),
                         job.file,
                         coverage.asked(),
-                        coverage.notChecked(),
+                        Stream.concat(job.substitutes.notChecked().stream(), coverage.notChecked().stream())
+                                .toList(),
                         findings.stream().distinct().toList(),
                         job.groups.stream()
                                 .filter(this::isSingle)
                                 .map(this::single)
                                 .toList())));
+    }
+
+    private void notePinned(Group group) {
+        job.onlyClientOf(group).ifPresent(client -> {
+            findings.add(Findings.note(
+                    "pinned",
+                    "Only " + client.name() + " can run " + group
+                            + ", which is pinned to it. While that host is away, nothing replaces its instances."));
+            // More instances would be on the same host.
+            advice.removeIf(change -> Set.of("count", "spread").contains(change.stanza())
+                    && change.lines().startsWith("group \"" + group.name + "\""));
+        });
     }
 
     private record Ruling(Verdict verdict, String reason) {}

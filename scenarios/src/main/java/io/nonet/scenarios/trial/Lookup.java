@@ -3,12 +3,12 @@ package io.nonet.scenarios.trial;
 import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A service that a group looks up: in a template, by DNS or in Consul's API.
@@ -35,10 +35,12 @@ record Lookup(String service, boolean inNomad) {
         Set<Lookup> found = new LinkedHashSet<>();
         for (JsonNode task : group.path("Tasks")) {
             task.path("Templates").forEach(template -> found.addAll(inTemplate(template)));
-            texts(task).map(text -> COMMENT_LINE.matcher(text).replaceAll("")).forEach(text -> {
-                add(found, BY_DNS, text, false);
-                add(found, BY_API, text, false);
-            });
+            JobParts.texts(task)
+                    .map(text -> COMMENT_LINE.matcher(text).replaceAll(""))
+                    .forEach(text -> {
+                        add(found, BY_DNS, text, false);
+                        add(found, BY_API, text, false);
+                    });
         }
         return found;
     }
@@ -55,24 +57,10 @@ record Lookup(String service, boolean inNomad) {
 
     /** What stands between a template's delimiters, without comments. */
     static List<String> actions(JsonNode template) {
-        String left = text(template, "LeftDelim").isEmpty() ? "{{" : text(template, "LeftDelim");
-        String right = text(template, "RightDelim").isEmpty() ? "}}" : text(template, "RightDelim");
-        return Pattern.compile(Pattern.quote(left) + "(.*?)" + Pattern.quote(right), Pattern.DOTALL)
-                .matcher(text(template, "EmbeddedTmpl"))
+        return JobParts.actions(template)
                 .results()
                 .map(action -> COMMENT.matcher(action.group(1)).replaceAll(""))
                 .toList();
-    }
-
-    /** All texts that a task gets from the job file: its driver's settings, its environment and its templates. */
-    static Stream<String> texts(JsonNode task) {
-        return Stream.concat(
-                Stream.of("Config", "Env").flatMap(field -> values(task.path(field))),
-                task.path("Templates").valueStream().map(template -> text(template, "EmbeddedTmpl")));
-    }
-
-    private static Stream<String> values(JsonNode json) {
-        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Lookup::values);
     }
 
     private static void add(Set<Lookup> found, Pattern pattern, String text, boolean inNomad) {

@@ -75,7 +75,10 @@ public final class Trial {
         return new Trial(List.copyOf(files));
     }
 
-    /** Chooses the disturbances; by default the seven that every job must expect. They run in the order of {@link Disturbance}. */
+    /**
+     * Chooses the disturbances; by default the seven that every job must expect. They run in the order of {@link Disturbance}. With none, the
+     * trial passes once the jobs are healthy, or done if they are batch jobs.
+     */
     public Trial against(Disturbance... chosen) {
         return against(List.of(chosen));
     }
@@ -155,6 +158,10 @@ public final class Trial {
         return this;
     }
 
+    boolean onlyStarts() {
+        return disturbances.isEmpty();
+    }
+
     private static void require(String option, Duration time, Duration least, Duration most) {
         if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
             throw new JobFileException("%s: expected a time from %d ms to %d min, found %s"
@@ -194,8 +201,9 @@ public final class Trial {
                         .flatMap(cluster -> cluster.timeline().snapshot().values(Step.class).stream())
                         .filter(Step::isWarning)
                         .map(Step::description)
-                        .toList());
-        if (result.survived() || result.verdict() == Verdict.FAILED) {
+                        .toList(),
+                parts.get(0).substitutes());
+        if (!onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             first.record(new Check(
                             "the job survived every disturbance that took effect",
                             result.survived(),

@@ -7,6 +7,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.ClusterTrial.Ending;
+import io.nonet.scenarios.workload.Substitutes;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +21,10 @@ import java.util.stream.Collectors;
  * @param reason of the verdict, in words
  * @param disturbances one result for each disturbance and job, in the order of {@link Disturbance}
  * @param warnings without repeats
+ * @param substitutes what ran in place of things that the jobs name
  */
-public record TrialResult(Verdict verdict, String reason, List<JobTried> disturbances, List<String> warnings) {
+public record TrialResult(
+        Verdict verdict, String reason, List<JobTried> disturbances, List<String> warnings, Substitutes substitutes) {
     public TrialResult {
         requireNonNull(verdict, "verdict");
         requireNonNull(reason, "reason");
@@ -29,8 +32,14 @@ public record TrialResult(Verdict verdict, String reason, List<JobTried> disturb
         warnings = List.copyOf(warnings);
     }
 
+    /** The result of jobs that ran as their files say. */
+    public TrialResult(Verdict verdict, String reason, List<JobTried> disturbances, List<String> warnings) {
+        this(verdict, reason, disturbances, warnings, Substitutes.NONE);
+    }
+
     /** @param endings why clusters ended early */
-    static TrialResult of(List<JobTried> results, List<Ending> endings, List<String> warnings) {
+    static TrialResult of(
+            List<JobTried> results, List<Ending> endings, List<String> warnings, Substitutes substitutes) {
         List<String> order =
                 Arrays.stream(Disturbance.values()).map(Disturbance::label).toList();
         List<JobTried> sorted = results.stream()
@@ -39,9 +48,10 @@ public record TrialResult(Verdict verdict, String reason, List<JobTried> disturb
         Ending overall = overall(sorted, endings);
         return new TrialResult(
                 overall.verdict(),
-                overall.reason(),
+                overall.reason() + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
                 sorted,
-                warnings.stream().distinct().toList());
+                warnings.stream().distinct().toList(),
+                substitutes);
     }
 
     private static Ending overall(List<JobTried> results, List<Ending> endings) {

@@ -41,6 +41,14 @@ final class HclOutline {
         return List.copyOf(outline.entries);
     }
 
+    /** The position of the next of these characters that is outside brackets, texts and comments; the text's length if there is none. */
+    static int find(String text, int from, String characters) {
+        HclOutline outline = new HclOutline(text);
+        outline.at = from;
+        outline.skipUntil(characters);
+        return outline.at;
+    }
+
     private void next() {
         Matcher name = here(NAME);
         if (name.lookingAt()) {

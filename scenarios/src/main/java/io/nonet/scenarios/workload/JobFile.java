@@ -12,26 +12,26 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
-import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.Topology;
 import io.nonet.topology.file.TextDecoder;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -60,7 +60,7 @@ public record JobFile(
     /** Shorter values, such as {@code 3} or {@code info}, occur in many texts that have nothing to do with them. */
     private static final int SHORTEST_SECRET = 8;
 
-    private static final Duration PARSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final int LARGEST_STREAM = 8 << 20;
 
     public JobFile {
         requireNonNull(name, "name");
@@ -117,6 +117,37 @@ public record JobFile(
         }
     }
 
+    /**
+     * Reads a job file from a stream, such as standard input. As for {@link #read(Path)}, with the files in a folder.
+     *
+     * @param name for messages
+     * @throws JobFileException if it is empty, binary, or has more than 8 MB
+     */
+    public static JobFile read(String name, InputStream stream, Path folder) {
+        try {
+            // Java 17's own method of a file's stream seeks, which a pipe cannot.
+            byte[] bytes = new BufferedInputStream(stream).readNBytes(LARGEST_STREAM + 1);
+            if (bytes.length > LARGEST_STREAM) {
+                throw new JobFileException(name + ": expected a job of at most 8 MB, found more");
+            }
+            String hcl = TextDecoder.decode(bytes);
+            if (hcl.isBlank()) {
+                throw new JobFileException(name + ": expected a job in HCL or JSON, found nothing");
+            }
+            return new JobFile(
+                    name,
+                    hcl,
+                    Optional.of(folder.toAbsolutePath().resolve(".input.nomad")),
+                    Map.of(),
+                    List.of(),
+                    JobNeeds.NONE);
+        } catch (CharacterCodingException e) {
+            throw new JobFileException(name + ": expected a job in HCL or JSON, found binary data", e);
+        } catch (IOException e) {
+            throw new JobFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
+        }
+    }
+
     /** A copy with a value for a variable, as with {@code nomad job run -var}. */
     public JobFile withVariable(String variable, String value) {
         Map<String, String> more = new HashMap<>(variables);
@@ -134,6 +165,15 @@ public record JobFile(
         return new JobFile(name, hcl, path, variables, more, needs);
     }
 
+    JobFile withText(String text) {
+        return new JobFile(name, text, path, variables, variableFiles, needs);
+    }
+
+    /** The same files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
+    public static List<JobFile> together(List<JobFile> files) {
+        return SharedVariables.declare(files);
+    }
+
     public JobFile withNeeds(JobNeeds newNeeds) {
         return new JobFile(name, hcl, path, variables, variableFiles, newNeeds);
     }
@@ -149,19 +189,40 @@ public record JobFile(
      */
     public JobSpec parse(Cluster cluster) {
         cluster.timeline().keepSecret(secrets());
-        try {
-            return parseOn(cluster);
-        } catch (JobFileException e) {
-            throw new NeededVersion(name, cluster.topology()).explain(e, hcl);
-        }
+        Topology topology = cluster.topology();
+        boolean isTextAlone = path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !isJobInJson();
+        return isTextAlone
+                ? explained(topology, () -> parse(cluster.nomad()))
+                : parse(cluster.machine(topology.nomadServers().get(0)), topology);
     }
 
-    private JobSpec parseOn(Cluster cluster) {
-        if (path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty()) {
-            return parse(cluster.nomad());
-        }
+    /**
+     * The same without a cluster.
+     *
+     * @param machine any that has the version of Nomad of the topology's servers
+     */
+    public JobSpec parse(Machine machine, Topology topology) {
+        return explained(topology, () -> parseOn(machine));
+    }
+
+    private JobSpec explained(Topology topology, Supplier<JobSpec> parser) {
+        JobSpec spec;
         try {
-            ObjectNode json = Json.parse(isJobInJson() ? hcl : runNomad(cluster), ObjectNode.class);
+            spec = parser.get();
+        } catch (JobFileException e) {
+            throw TemplateLanguage.ofRefused(this, Story.reason(e))
+                    .map(words -> new JobFileException(words, e))
+                    .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl));
+        }
+        TemplateLanguage.ofParsed(this, spec).ifPresent(words -> {
+            throw new JobFileException(words);
+        });
+        return spec;
+    }
+
+    private JobSpec parseOn(Machine machine) {
+        try {
+            ObjectNode json = Json.parse(isJobInJson() ? hcl : NomadCommand.output(machine, this), ObjectNode.class);
             JsonNode job = json != null && json.has("Job") ? json.get("Job") : json;
             if (job instanceof ObjectNode found && !found.path("ID").asText("").isEmpty()) {
                 return new JobSpec(found);
@@ -214,8 +275,15 @@ public record JobFile(
                 .toList();
     }
 
+    /** A text without the values that were given for the job. */
+    public String withoutSecrets(String text) {
+        return secrets().stream()
+                .sorted(Comparator.comparing(String::length).reversed())
+                .reduce(text, (rest, secret) -> rest.replace(secret, "[redacted]"));
+    }
+
     /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
-    private Map<String, String> environment() {
+    Map<String, String> environment() {
         Map<String, String> found = new HashMap<>(System.getenv());
         found.keySet().removeIf(variable -> path.isEmpty() || !variable.startsWith("NOMAD_VAR_"));
         return found;
@@ -243,7 +311,8 @@ public record JobFile(
 
     /** Whether the file is a job in JSON. Nomad also takes HCL in JSON syntax, which has {@code job} in small letters. */
     boolean isJobInJson() {
-        if (!hcl.stripLeading().startsWith("{")) {
+        // Templates may begin with a brace, too.
+        if (!hcl.stripLeading().matches("(?s)\\{(?![{%#]).*")) {
             return false;
         }
         try {
@@ -255,61 +324,6 @@ public record JobFile(
                             + e.getLocation().getLineNr() + ": " + FileErrors.reason(e),
                     e);
         }
-    }
-
-    private String runNomad(Cluster cluster) {
-        Machine machine = cluster.machine(cluster.topology().nomadServers().get(0));
-        String folder = "/run/nonet-job-" + UUID.randomUUID();
-        String fileName = path.map(file -> String.valueOf(file.getFileName())).orElse("job.nomad");
-        try {
-            machine.write(machineFiles(folder, fileName));
-            List<String> command = List.of("sh", folder + "/run");
-            ExecResult result = path.isPresent() && JobFolder.isReadBy(hcl)
-                    ? new JobFolder(name, path.get(), folder + "/job").run(machine, PARSE_TIMEOUT, command)
-                    : machine.exec(PARSE_TIMEOUT, command);
-            if (!result.succeeded()) {
-                throw new JobFileException(errorMessage(fileName, result));
-            }
-            return result.stdout();
-        } finally {
-            machine.exec(PARSE_TIMEOUT, List.of("rm", "-rf", folder));
-        }
-    }
-
-    private List<MachineFile> machineFiles(String folder, String fileName) {
-        List<MachineFile> files = new ArrayList<>();
-        StringBuilder run = new StringBuilder("cd ").append(folder).append("/job || exit\n");
-        environment().forEach((variable, value) -> run.append("export " + quoted(variable + "=" + value) + "\n"));
-        files.add(new MachineFile(folder + "/job/" + fileName, hcl, 0600));
-        run.append("exec nomad job run -output");
-        int number = 0;
-        for (Path file : variableFiles) {
-            // Nomad tells HCL from JSON by the file's extension.
-            String copy = folder + "/variables-" + number++ + "/" + file.getFileName();
-            files.add(new MachineFile(copy, ValuesFile.text(file), 0600));
-            run.append(" -var-file ").append(quoted(copy));
-        }
-        variables.forEach((variable, value) -> run.append(" -var ").append(quoted(variable + "=" + value)));
-        run.append(" -- ").append(quoted(fileName)).append('\n');
-        files.add(new MachineFile(folder + "/run", run.toString(), 0600));
-        return files;
-    }
-
-    /** Nomad's error message, with the user's name for the file. */
-    private String errorMessage(String fileName, ExecResult result) {
-        String message = (result.stderr().isBlank() ? result.stdout() : result.stderr())
-                .replaceFirst("(?s)^Error getting job struct: (Error parsing job file from [^\\n]*:\\n)?", "")
-                .replace("<nil>: ", "")
-                .strip();
-        String withFileName = Pattern.compile("^" + Pattern.quote(fileName) + ":", Pattern.MULTILINE)
-                .matcher(message)
-                .replaceAll(Matcher.quoteReplacement(name + ":"));
-        String hint = message.contains("no file exists at")
-                ? "\nA job file can only read files in its own folder and below."
-                : message.contains("Unset variable")
-                        ? "\nSet it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME."
-                        : "";
-        return (withFileName.equals(message) ? name + ": " + message : withFileName) + hint;
     }
 
     /** Quotes a word for a POSIX shell. */

@@ -131,10 +131,17 @@ final class JobFolder {
     }
 
     private static List<Access> missing(ExecResult result) {
+        return missingIn(result.stderr()).stream()
+                .map(path -> new Access(path, true))
+                .toList();
+    }
+
+    /** The paths that an error of Nomad calls missing. */
+    static List<String> missingIn(String error) {
         return MISSING_FILE
-                .matcher(result.stderr())
+                .matcher(error)
                 .results()
-                .map(error -> new Access(error.group(1), true))
+                .map(found -> found.group(1))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.StandIns;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -61,7 +62,16 @@ final class JobImages {
         Map<TaskImage, String> users = new LinkedHashMap<>();
         for (JsonNode task : JobParts.tasks(spec)) {
             String user = file.name() + ": task " + text(task, "Name");
-            TaskImage.of(task).ifPresent(image -> users.putIfAbsent(image, user));
+            TaskImage.of(task, cluster.topology().offline())
+                    .filter(image -> !image.name().equals(StandIns.IMAGE))
+                    .ifPresent(image -> users.putIfAbsent(image, user));
+        }
+        if (file.needs().standIns()) {
+            StandIns.install(cluster);
+            if (JobParts.tasks(spec).stream()
+                    .anyMatch(task -> text(task, "Driver").equals("docker"))) {
+                StandIns.loadImage(cluster);
+            }
         }
         Map<String, String> copies = new LinkedHashMap<>();
         users.forEach(
@@ -98,12 +108,15 @@ final class JobImages {
         if (without.isEmpty()) {
             return Optional.empty();
         }
+        boolean isOffline = cluster.topology().offline();
         String error = new Story(cluster.timeline())
                 .await(
-                        "wait until a client has pulled " + image.name(),
-                        PULL_TIMEOUT,
-                        () -> pull(cluster.machine(without.get(0)), image.name()));
-        if (error.isEmpty()) {
+                        "wait until " + (isOffline ? "your engine has " : "a client has pulled ") + image.name(),
+                        isOffline ? LocalImage.LOAD_LIMIT : PULL_TIMEOUT,
+                        () -> isOffline
+                                ? pullOnHost(image.name())
+                                : pull(cluster.machine(without.get(0)), image.name()));
+        if (error.isEmpty() && !isOffline) {
             return Optional.empty();
         }
         Optional<LocalImage> local = LocalImage.find(image.name());
@@ -122,7 +135,10 @@ final class JobImages {
         }
         throw new JobFileException(user + " needs the image " + image.name()
                 + ", which cannot be pulled and is not in your Docker engine: "
-                + error + "\n  What to do: " + advice(image.name(), error));
+                + error + "\n  What to do: "
+                + (isOffline
+                        ? "get it with docker pull or docker build, or test the file with --stand-ins"
+                        : advice(image.name(), error)));
     }
 
     /** What to do about an image that could not be pulled, by Docker's error message. */
@@ -135,6 +151,13 @@ final class JobImages {
     private static boolean hasImage(Machine client, String image) {
         return client.exec(Duration.ofSeconds(10), List.of("docker", "image", "inspect", image))
                 .succeeded();
+    }
+
+    /** Docker's error message; empty if this computer's engine has the image now. */
+    private static String pullOnHost(String image) {
+        return LocalImage.find(image).isPresent()
+                ? ""
+                : LocalImage.pull(image, LocalImage.LOAD_LIMIT).orElse("");
     }
 
     /** Docker's error message; empty if the image was pulled. */
@@ -156,14 +179,14 @@ final class JobImages {
     record TaskImage(String name, boolean alwaysPulled) {
         /**
          * Empty for other drivers, and where the image cannot be checked: Nomad loads it from an archive, completes its name on the client,
-         * or logs in to its registry.
+         * or logs in to its registry, which it cannot offline.
          */
-        static Optional<TaskImage> of(JsonNode task) {
+        static Optional<TaskImage> of(JsonNode task, boolean isOffline) {
             JsonNode settings = task.path("Config");
             String name = text(settings, "image");
             boolean isKnown = text(task, "Driver").equals("docker")
                     && text(settings, "load").isEmpty()
-                    && settings.path("auth").isEmpty()
+                    && (isOffline || settings.path("auth").isEmpty())
                     && !name.isEmpty()
                     && !name.contains("${");
             return isKnown

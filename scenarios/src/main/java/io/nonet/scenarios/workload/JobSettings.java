@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the user's job from system properties, which {@code nonet} sets from its options.
@@ -19,7 +20,9 @@ import java.util.stream.Collectors;
  * <tr><td>{@code .key.PATH}, {@code .key-file.NUMBER}</td><td>Consul keys, and files with keys</td></tr>
  * <tr><td>{@code .nomad-variable.PATH/ITEM}, {@code .nomad-variable-file.NUMBER}</td><td>Nomad variables, and files with variables</td></tr>
  * <tr><td>{@code .volume.NAME}</td><td>the folder of a host volume; empty for an empty volume</td></tr>
- * <tr><td>{@code .registry-mirror}, {@code .registry-login}, {@code .proxy}</td><td>how clients get images</td></tr>
+ * <tr><td>{@code .volume-on.NAME}</td><td>{@code each}, {@code one} or {@code shared}</td></tr>
+ *   <tr><td>{@code .stand-ins}</td><td>{@code true} for stand-ins in place of the tasks</td></tr>
+ *   <tr><td>{@code .registry-mirror}, {@code .registry-login}, {@code .proxy}</td><td>how clients get images</td></tr>
  * <tr><td>{@code .meta.NAME}, {@code .payload}</td><td>meta and payload for a parameterized job</td></tr>
  * </table>
  *
@@ -49,6 +52,11 @@ public final class JobSettings {
                 .map(file -> new JobSettings(properties).read(JobFile.read(Path.of(file))));
     }
 
+    /** Gives a job file the settings in these properties. */
+    public static JobFile apply(Properties properties, JobFile file) {
+        return new JobSettings(properties).read(file);
+    }
+
     private JobFile read(JobFile file) {
         JobFile result = file;
         for (String more : propertiesBelow("var-file").values()) {
@@ -73,10 +81,21 @@ public final class JobSettings {
         for (Map.Entry<String, String> volume : propertiesBelow("volume").entrySet()) {
             needs = needs.withHostVolume(volume.getKey(), Path.of(volume.getValue()));
         }
+        for (Map.Entry<String, String> volume : propertiesBelow("volume-on").entrySet()) {
+            needs = needs.withSharing(volume.getKey(), sharing(volume.getValue()));
+        }
+        needs = property("stand-ins").filter(Boolean::parseBoolean).isPresent() ? needs.withStandIns() : needs;
         return needs.withRegistry(new Registry(
                         property("registry-mirror"), property("registry-login").map(Path::of), property("proxy")))
                 .withDispatch(new Dispatch(
                         propertiesBelow("meta"), property("payload").map(Path::of)));
+    }
+
+    private static JobNeeds.Sharing sharing(String word) {
+        return Stream.of(JobNeeds.Sharing.values())
+                .filter(kind -> kind.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> new JobFileException("--volume-on: expected each, one or shared, found " + word));
     }
 
     private Optional<String> property(String name) {

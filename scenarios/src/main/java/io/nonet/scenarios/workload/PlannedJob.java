@@ -10,6 +10,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.ClientProperties;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.scenarios.workload.internal.Placement;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +34,9 @@ import java.util.stream.Stream;
  * A job that Nomad's plan can place in this cluster. Nothing has started yet.
  *
  * @param counts the number of new allocations by group
+ * @param substitutes what runs in place of things that its file names
  */
-public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
+public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes) {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
     private static final int MAX_PER_PROCESSOR = 150;
 
@@ -47,6 +48,11 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         counts = Map.copyOf(counts);
     }
 
+    /** A job that runs as its file says. */
+    public PlannedJob(JobSpec spec, Map<String, Integer> counts) {
+        this(spec, counts, Substitutes.NONE);
+    }
+
     /**
      * Checks the job's drivers and images, sets up what it {@linkplain JobNeeds needs}, creates its namespace if it is missing, and has
      * Nomad plan the job. The reset of the cluster's state after a test removes namespace, keys and variables.
@@ -54,7 +60,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
      * @throws JobFileException if the file is wrong, or the clients cannot run the job
      */
     public static PlannedJob plan(Cluster cluster, JobFile file) {
-        return plan(cluster, file, file.parse(cluster));
+        return plan(cluster, AdaptedJob.of(file, one -> one.parse(cluster)));
     }
 
     /**
@@ -63,9 +69,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
      * @throws JobFileException also if the job has a batch type, or gets no allocation
      */
     public static PlannedJob planLasting(Cluster cluster, JobFile file) {
-        JobSpec spec = file.parse(cluster);
-        requireLongRunning(file, spec);
-        return requireAllocations(file, plan(cluster, file, spec));
+        AdaptedJob job = AdaptedJob.of(file, one -> one.parse(cluster));
+        requireLongRunning(file, job.spec());
+        return requireAllocations(file, plan(cluster, job));
     }
 
     /**
@@ -77,12 +83,16 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         return requireAllocations(file, plan(cluster, file));
     }
 
-    /** @throws JobFileException for a batch job: it would not come back after a loss */
-    static void requireLongRunning(JobFile file, JobSpec spec) {
+    /**
+     * Checks that a job runs until it is stopped.
+     *
+     * @throws JobFileException for a batch job: it would not come back after a loss
+     */
+    public static void requireLongRunning(JobFile file, JobSpec spec) {
         if (spec.type().endsWith("batch")) {
             throw new JobFileException("%s: job %s has type %s and ends by itself; expected type service or system"
                             .formatted(file.name(), spec.id(), spec.type())
-                    + "\n  What to do: test it with nonet scenario run own-job --job FILE");
+                    + "\n  What to do: test it with nonet scenario run own-job --job FILE, or with --against none");
         }
     }
 
@@ -94,17 +104,38 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
         return planned;
     }
 
-    private static PlannedJob plan(Cluster cluster, JobFile file, JobSpec given) {
-        requireSupported(file, given);
-        requireConsul(cluster.topology(), file, given);
-        requireDrivers(cluster, file, given);
-        JobSpec spec = fitToVersion(cluster.topology(), file, given, new Story(cluster.timeline())::warn);
+    private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+        JobFile file = job.file();
+        Topology topology = cluster.topology();
+        Story story = new Story(cluster.timeline());
+        List<String> obstacles = job.obstacles(topology);
+        if (!obstacles.isEmpty()) {
+            throw job.refusal(obstacles);
+        }
+        requireDrivers(cluster, file, job.spec());
+        JobSpec spec = ClientProperties.redirect(fitToVersion(topology, file, job.spec(), story::warn), topology);
+        Substitutes substitutes = job.substitutes()
+                .and(Substitutes.of(JobVolumes.provide(cluster, file.needs(), spec))
+                        .changing(cluster.timeline().redaction()::apply));
         file.needs().setUp(cluster, spec.namespace());
-        PlannedJob planned = new PlannedJob(spec, planAllocations(cluster, file, spec));
+        PlannedJob planned;
+        try {
+            planned = new PlannedJob(spec, planAllocations(cluster, file, spec));
+        } catch (JobFileException e) {
+            throw job.substitutes().madeUp().isEmpty()
+                    ? e
+                    : new JobFileException(
+                            Story.reason(e) + "\nThis is with what Nonet made up: "
+                                    + String.join("; ", job.substitutes().madeUp()),
+                            e);
+        }
         if (planned.count() > MAX_PER_PROCESSOR) {
             requireCapacity(file, spec, planned.count(), processors(cluster));
         }
-        return new PlannedJob(JobImages.provide(cluster, file, spec), planned.counts());
+        if (!substitutes.madeUp().isEmpty()) {
+            story.step("made up: " + String.join("; ", substitutes.madeUp()), () -> {});
+        }
+        return new PlannedJob(JobImages.provide(cluster, file, spec), planned.counts(), substitutes);
     }
 
     /**
@@ -142,62 +173,6 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts) {
                                             file.name(), text(task, "Name"), kind, JobParts.scheduler(topology), mode));
                 }
             }
-        }
-    }
-
-    /** @throws JobFileException if the job uses unsupported features; names each, and what to remove */
-    static void requireSupported(JobFile file, JobSpec spec) {
-        Set<String> found = new LinkedHashSet<>();
-        for (JsonNode group : JobParts.groups(spec)) {
-            String name = "group " + text(group, "Name") + ": ";
-            for (JsonNode network : group.path("Networks")) {
-                String mode = text(network, "Mode");
-                if (mode.startsWith("cni/")) {
-                    found.add(name + "network mode \"" + mode + "\" (CNI plugins); set mode = \"bridge\"");
-                }
-            }
-            for (JsonNode volume : group.path("Volumes")) {
-                if (text(volume, "Type").equals("csi")) {
-                    found.add(name + "CSI volumes; remove volume " + text(volume, "Name"));
-                }
-                if (volume.path("Sticky").asBoolean()) {
-                    found.add(name + "dynamic host volumes; remove sticky from volume " + text(volume, "Name"));
-                }
-            }
-            for (JsonNode task : group.path("Tasks")) {
-                String taskName = "task " + text(task, "Name") + ": ";
-                if (task.hasNonNull("Vault")) {
-                    found.add(taskName + "Vault; remove vault");
-                }
-                if (!Set.of("nomad").containsAll(task.path("Secrets").findValuesAsText("Provider"))) {
-                    found.add(taskName + "secrets of another provider than nomad; remove secret");
-                }
-                if (task.hasNonNull("CSIPluginConfig")) {
-                    found.add(taskName + "CSI plugins; remove csi_plugin");
-                }
-                if (!task.path("Resources").path("Devices").isEmpty()) {
-                    found.add(taskName + "device plugins; remove device");
-                }
-            }
-            group.findValues("Services").stream()
-                    .flatMap(JsonNode::valueStream)
-                    .map(service -> service.path("Connect"))
-                    .filter(connect -> connect.hasNonNull("SidecarService") || connect.hasNonNull("Gateway"))
-                    .forEach(connect -> found.add(name + "Consul Connect, which needs Envoy; remove connect"));
-        }
-        if (!found.isEmpty()) {
-            throw new JobFileException(file.name() + ": job " + spec.id()
-                    + " uses features that Nonet does not support:\n  - " + String.join("\n  - ", found));
-        }
-    }
-
-    /** Nomad itself would only name a constraint on Consul's version, which is not in the file. */
-    static void requireConsul(Topology topology, JobFile file, JobSpec spec) {
-        List<JobService> services = JobService.allInConsul(spec);
-        if (!topology.hasConsul() && !services.isEmpty()) {
-            throw new JobFileException(
-                    file.name() + ": " + services.get(0) + " registers in Consul, which this cluster lacks"
-                            + "\n  What to do: launch the cluster with Consul, or give the service provider = \"nomad\"");
         }
     }
 

@@ -8,6 +8,7 @@
 # to its replacement: a file that moves with it keeps its name.
 use strict;
 use warnings;
+use Cwd 'abs_path';
 use Digest::MD5 'md5_hex';
 use Time::HiRes 'lstat';
 
@@ -121,5 +122,5 @@ if ($mode eq 'processes') {
 } else {
     own_disk();
     mounts();
-    storage('host-path', "path $_", $_, $_) for @host_paths;
+    storage('host-path', "path " . (abs_path($_) // $_), $_, $_) for @host_paths;
 }

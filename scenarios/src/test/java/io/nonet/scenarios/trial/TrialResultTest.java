@@ -9,6 +9,7 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.ClusterTrial.Ending;
+import io.nonet.scenarios.workload.Substitutes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +39,8 @@ class TrialResultTest {
                 Stream.ofNullable(ending)
                         .map(early -> new Ending(early, "because"))
                         .toList(),
-                List.of());
+                List.of(),
+                Substitutes.NONE);
 
         assertThat(result.verdict()).isEqualTo(verdict);
         if (verdict != Verdict.PASSED) {

@@ -167,9 +167,9 @@ class JobOnVersionsTest {
     void refusesWhatOnlyNewerVersionsHaveAndNonetLacks() {
         JobSpec spec = group("'Volumes':{'a':{'Name':'a','Sticky':true}},'Tasks':[{'Secrets':[{'Provider':'aws'}]}]");
 
-        assertThatThrownBy(() -> PlannedJob.requireSupported(FILE, spec)).hasMessageContainingAll("sticky", "secret");
-        assertThatCode(() -> PlannedJob.requireSupported(FILE, group("'Tasks':[{'Secrets':[{'Provider':'nomad'}]}]")))
-                .doesNotThrowAnyException();
+        assertThat(String.join(" ", Obstacles.unsupported(spec))).contains("sticky", "secret");
+        assertThat(Obstacles.unsupported(group("'Tasks':[{'Secrets':[{'Provider':'nomad'}]}]")))
+                .isEmpty();
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.Placement;
-import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,53 +59,10 @@ class PlannedJobTest {
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, batch))
                 .isInstanceOf(JobFileException.class)
                 .hasMessage("my.nomad: job web has type batch and ends by itself; expected type service or system"
-                        + "\n  What to do: test it with nonet scenario run own-job --job FILE");
+                        + "\n  What to do: test it with nonet scenario run own-job --job FILE, or with --against none");
         assertThatThrownBy(() -> PlannedJob.requireLongRunning(file, everywhere))
                 .hasMessageContaining("sysbatch");
         assertThatCode(() -> PlannedJob.requireLongRunning(file, job)).doesNotThrowAnyException();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            'Networks': [{'Mode': 'cni/mine'}]                      | set mode = "bridge"
-            'Services': [{'Connect': {'SidecarService': {}}}]       | remove connect
-            'Volumes': {'data': {'Name': 'data', 'Type': 'csi'}}    | remove volume data
-            'Tasks': [{'Name': 'main', 'Vault': {}}]                | task main: Vault; remove vault
-            'Tasks': [{'Resources': {'Devices': [{'Name': 'gpu'}]}}] | remove device""", quoteCharacter = '`')
-    void namesUnsupportedFeaturesAndWhatToRemove(String part, String words) {
-        JobFile file = new JobFile("my.nomad", "");
-        JobSpec spec = TestingJob.job("{'Name': 'web', " + part + "}");
-
-        assertThatThrownBy(() -> PlannedJob.requireSupported(file, spec))
-                .isInstanceOf(JobFileException.class)
-                .hasMessageStartingWith("my.nomad: job shop uses features that Nonet does not support:\n  - ")
-                .hasMessageContaining(words);
-    }
-
-    @Test
-    void refusesOnlyConsulServicesOnAClusterWithoutConsul() {
-        JobFile file = new JobFile("my.nomad", "");
-        Topology nomadAlone = Topology.nineNodes().toBuilder().consul(false).build();
-        JobSpec inConsul = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'www'}]}");
-        JobSpec inNomad = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'www', 'Provider': 'nomad'}]}");
-
-        assertThatThrownBy(() -> PlannedJob.requireConsul(nomadAlone, file, inConsul))
-                .isInstanceOf(JobFileException.class)
-                .hasMessageContaining("www");
-        assertThatCode(() -> PlannedJob.requireConsul(nomadAlone, file, inNomad))
-                .doesNotThrowAnyException();
-        assertThatCode(() -> PlannedJob.requireConsul(Topology.nineNodes(), file, inConsul))
-                .doesNotThrowAnyException();
-    }
-
-    @Test
-    void acceptsSupportedFeatures() {
-        JobSpec spec = TestingJob.job("""
-                {'Name': 'web', 'Networks': [{'Mode': 'bridge'}], 'Volumes': {'data': {'Type': 'host'}},
-                 'Services': [{'Connect': {'Native': true}}], 'Tasks': [{'Vault': null, 'Resources': {'Devices': null}}]}""");
-
-        assertThatCode(() -> PlannedJob.requireSupported(new JobFile("my.nomad", ""), spec))
-                .doesNotThrowAnyException();
     }
 
     @Test

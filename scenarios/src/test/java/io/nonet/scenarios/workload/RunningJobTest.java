@@ -54,11 +54,11 @@ class RunningJobTest {
 
     @Test
     void refusesADriverThatNoClientHas() {
-        jobHasDriver("podman");
+        jobHasDriver("docker");
 
         assertThatThrownBy(() -> RunningJob.run(agents.cluster(), FILE))
                 .isInstanceOf(JobFileException.class)
-                .hasMessage("my.nomad: task main needs the driver podman, which no client has; available: exec");
+                .hasMessage("my.nomad: task main needs the driver docker, which no client has; available: exec");
     }
 
     @ParameterizedTest

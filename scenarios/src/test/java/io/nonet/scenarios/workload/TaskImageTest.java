@@ -38,7 +38,7 @@ class TaskImageTest {
         "shop:latest@sha256:12, true"
     })
     void pullsTheLatestTagEachTime(String name, boolean alwaysPulled) {
-        assertThat(TaskImage.of(task("docker", name))).contains(new TaskImage(name, alwaysPulled));
+        assertThat(TaskImage.of(task("docker", name), false)).contains(new TaskImage(name, alwaysPulled));
     }
 
     @ParameterizedTest
@@ -49,7 +49,8 @@ class TaskImageTest {
         "shop:1@sha256:12, shop:copy"
     })
     void givesACopyANameThatClientsDoNotPull(String name, String copy) {
-        assertThat(TaskImage.of(task("docker", name)).map(TaskImage::copyName)).contains(copy);
+        assertThat(TaskImage.of(task("docker", name), false).map(TaskImage::copyName))
+                .contains(copy);
     }
 
     @Test
@@ -57,7 +58,7 @@ class TaskImageTest {
         ObjectNode task = task("docker", "shop:1");
         task.withObject("/Config").put("force_pull", true);
 
-        assertThat(TaskImage.of(task)).map(TaskImage::alwaysPulled).contains(true);
+        assertThat(TaskImage.of(task, false)).map(TaskImage::alwaysPulled).contains(true);
     }
 
     @Test
@@ -68,10 +69,10 @@ class TaskImageTest {
         ObjectNode guarded = task("docker", "registry:5000/shop:1");
         guarded.withObject("/Config").putArray("auth").addObject().put("username", "shop");
 
-        assertThat(TaskImage.of(loaded)).isEqualTo(Optional.empty());
-        assertThat(TaskImage.of(guarded)).isEmpty();
-        assertThat(TaskImage.of(task("docker", "shop:${meta.version}"))).isEmpty();
-        assertThat(TaskImage.of(task("exec", "shop"))).isEmpty();
+        assertThat(TaskImage.of(loaded, false)).isEqualTo(Optional.empty());
+        assertThat(TaskImage.of(guarded, false)).isEmpty();
+        assertThat(TaskImage.of(task("docker", "shop:${meta.version}"), false)).isEmpty();
+        assertThat(TaskImage.of(task("exec", "shop"), false)).isEmpty();
     }
 
     private static ObjectNode task(String driver, String image) {

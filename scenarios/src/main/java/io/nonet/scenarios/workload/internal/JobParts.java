@@ -1,9 +1,12 @@
 package io.nonet.scenarios.workload.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads parts of a job's JSON. */
@@ -18,6 +21,55 @@ public final class JobParts {
         return groups(spec).stream()
                 .flatMap(group -> group.path("Tasks").valueStream())
                 .toList();
+    }
+
+    /** The blocks in a list, to change them. */
+    public static List<ObjectNode> blocks(JsonNode parent, String field) {
+        return parent.path(field)
+                .valueStream()
+                .filter(ObjectNode.class::isInstance)
+                .map(ObjectNode.class::cast)
+                .toList();
+    }
+
+    /** The blocks in a list that both a group and its tasks have, such as {@code Services}. */
+    public static List<ObjectNode> ofGroupAndTasks(JsonNode group, String field) {
+        return Stream.concat(Stream.of(group), group.path("Tasks").valueStream())
+                .flatMap(part -> blocks(part, field).stream())
+                .toList();
+    }
+
+    /** The ports that a group declares, or the {@code resources} of a task. */
+    public static List<ObjectNode> ports(JsonNode groupOrResources) {
+        return blocks(groupOrResources, "Networks").stream()
+                .flatMap(network ->
+                        Stream.of("ReservedPorts", "DynamicPorts").flatMap(kind -> blocks(network, kind).stream()))
+                .toList();
+    }
+
+    /** The number of a group's instances; for a system job that on each client. */
+    public static int count(JsonNode group) {
+        return group.path("Count").asInt(group.path("Scaling").path("Min").asInt(1));
+    }
+
+    /** Finds the actions of a template; group 1 is what stands between the delimiters. */
+    public static Matcher actions(JsonNode template) {
+        String left = text(template, "LeftDelim").isEmpty() ? "{{" : text(template, "LeftDelim");
+        String right = text(template, "RightDelim").isEmpty() ? "}}" : text(template, "RightDelim");
+        return Pattern.compile(Pattern.quote(left) + "(.*?)" + Pattern.quote(right), Pattern.DOTALL)
+                .matcher(text(template, "EmbeddedTmpl"));
+    }
+
+    /** All texts that a task gets from the job file: its driver's settings, its environment and its templates. */
+    public static Stream<String> texts(JsonNode task) {
+        return Stream.concat(
+                Stream.of("Config", "Env").flatMap(field -> values(task.path(field))),
+                task.path("Templates").valueStream().map(template -> text(template, "EmbeddedTmpl")));
+    }
+
+    /** All texts in a part of a job. */
+    public static Stream<String> values(JsonNode json) {
+        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(JobParts::values);
     }
 
     /** Whether a group or one of its tasks has a {@code shutdown_delay}. */

@@ -1,4 +1,4 @@
-package io.nonet.scenarios.internal;
+package io.nonet.scenarios.workload.internal;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
@@ -10,7 +10,7 @@ import java.util.List;
 public final class ProgramImage {
     private static final String MAKE = """
             set -eo pipefail
-            libraries=$(ldd $2 | grep -o '/lib[^ ]*' | sort -u)
+            libraries=$({ ldd $2 2>/dev/null || true; } | grep -o '[[:space:]]/lib[^ ]*' | sort -u)
             folder=$(mktemp --directory)
             # Not straight from the machine: tar fails where Nomad links or unlinks a file for the driver exec meanwhile.
             cp --dereference --parents $2 $libraries /etc/passwd /etc/group $folder
@@ -20,7 +20,7 @@ public final class ProgramImage {
 
     private ProgramImage() {}
 
-    /** Gives each client's Docker engine an image with these programs, by their paths. */
+    /** Gives each client's Docker engine an image with these programs and other files, by their paths. */
     public static void load(Cluster cluster, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)

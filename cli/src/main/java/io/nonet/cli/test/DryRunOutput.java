@@ -1,0 +1,90 @@
+package io.nonet.cli.test;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cli.command.HumanText;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.topology.Topology;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The result of {@code nonet try --dry-run}, as text and as JSON. */
+final class DryRunOutput {
+    private DryRunOutput() {}
+
+    static List<String> lines(DryRun run, Path workingDirectory) {
+        List<String> lines = new ArrayList<>();
+        lines.add(TryOutput.shown(run.file(), workingDirectory) + ": "
+                + run.job().map(id -> "job " + id + " ").orElse("") + (run.canRun() ? "can run" : "cannot run")
+                + (run.canRun() && run.substitutes().standIns() ? " with stand-ins" : ""));
+        add(
+                lines,
+                "missing",
+                run.missing().stream()
+                        .map(reason -> reason.replace(run.file() + ": ", ""))
+                        .toList());
+        run.cluster()
+                .ifPresent(cluster -> add(
+                        lines,
+                        "cluster",
+                        Stream.concat(Stream.of(size(cluster.topology())), cluster.assumed().stream())
+                                .toList()));
+        add(lines, "made up", run.substitutes().madeUp());
+        add(lines, "note", run.notes());
+        for (Advice change : run.advice()) {
+            add(lines, "advice, not tried", List.of(change.stanza() + ": " + change.why()));
+            change.lines().lines().forEach(line -> lines.add("      " + line));
+        }
+        lines.add("");
+        return lines;
+    }
+
+    private static String size(Topology topology) {
+        return HumanText.count(topology.nodes().size(), "node") + " with "
+                + HumanText.count(topology.nomadClients().size(), "client");
+    }
+
+    private static void add(List<String> lines, String label, List<String> items) {
+        items.forEach(item ->
+                ("  " + label + ": " + item.replace("\n", "\n    ")).lines().forEach(lines::add));
+    }
+
+    static String summary(List<DryRun> runs) {
+        return runs.stream().filter(DryRun::canRun).count() + " of " + HumanText.count(runs.size(), "job file")
+                + " can run. Nothing was tried.";
+    }
+
+    /** {@code docs/own-jobs.md} lists the fields. */
+    static ObjectNode json(List<DryRun> runs) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("tried", false);
+        ArrayNode jobs = json.putArray("jobs");
+        for (DryRun run : runs) {
+            ObjectNode job = jobs.addObject()
+                    .put("file", run.file())
+                    .put("job", run.job().orElse(null))
+                    .put("canRun", run.canRun());
+            run.missing().forEach(job.putArray("missing")::add);
+            job.putNull("cluster");
+            run.cluster().ifPresent(cluster -> {
+                ObjectNode own = job.putObject("cluster")
+                        .put("nodes", cluster.topology().nodes().size())
+                        .put("clients", cluster.topology().nomadClients().size());
+                cluster.assumed().forEach(own.putArray("assumed")::add);
+            });
+            job.put("standIns", run.substitutes().standIns());
+            run.substitutes().madeUp().forEach(job.putArray("madeUp")::add);
+            run.notes().forEach(job.putArray("notes")::add);
+            ArrayNode advice = job.putArray("advice");
+            run.advice().forEach(change -> advice.addObject()
+                    .put("stanza", change.stanza())
+                    .put("why", change.why())
+                    .put("lines", change.lines())
+                    .put("tried", false));
+        }
+        return json;
+    }
+}

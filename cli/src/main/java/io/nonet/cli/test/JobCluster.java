@@ -1,0 +1,158 @@
+package io.nonet.cli.test;
+
+import io.nonet.cli.command.CliCommand.CommandOptions;
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.InputFile;
+import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cluster.Machine;
+import io.nonet.docker.LoneMachine;
+import io.nonet.junit.Story;
+import io.nonet.observe.FileErrors;
+import io.nonet.scenarios.fit.ClusterFit;
+import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.topology.Topology;
+import io.nonet.topology.file.TopologyFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Chooses the cluster for a user's jobs, and has the options for that. */
+final class JobCluster extends CommandOptions {
+    private static final String SAVED = "# The cluster that Nonet assumed for ";
+
+    @Option(
+            names = "--allow-privileged",
+            description =
+                    "Allow the privileged tasks and the capabilities that the jobs ask for. They reach this computer's kernel.")
+    private boolean allowsPrivileged;
+
+    @Option(
+            names = "--save-topology",
+            paramLabel = "FILE",
+            description = "Write the cluster that fits the jobs to a topology file, for --config.")
+    private @Nullable Path saveTo;
+
+    /** The options that lead to the same cluster. */
+    List<String> words() {
+        return allowsPrivileged ? List.of("--allow-privileged") : List.of();
+    }
+
+    /** @param when such as {@code with --cluster} */
+    void requireNoOptions(String when) {
+        if (allowsPrivileged || saveTo != null) {
+            throw wrong((allowsPrivileged ? "--allow-privileged" : "--save-topology") + ": has no effect " + when
+                    + ", since Nonet does not choose the clients then");
+        }
+    }
+
+    boolean saves() {
+        return saveTo != null;
+    }
+
+    /**
+     * The cluster that fits the jobs, unless the user has described one. Prints what it assumes.
+     *
+     * @param withBatchJobs whether these run, too
+     * @throws JobFileException if a file is wrong, or its job cannot run
+     */
+    FittedCluster choose(
+            CliContext context, TopologyOptions options, Topology base, List<JobFile> files, boolean withBatchJobs) {
+        if (!options.leavesClientsOpen(context)) {
+            requireNoOptions("with a topology file of your own");
+            return new FittedCluster(base, List.of(), List.of());
+        }
+        List<AdaptedJob> jobs;
+        try (LoneMachine lone = start(context, base)) {
+            jobs = JobFile.together(files).stream()
+                    .map(file -> read(file, lone.machine(), base))
+                    .toList();
+        }
+        List<AdaptedJob> running = jobs.stream()
+                .filter(job -> withBatchJobs || !job.spec().type().endsWith("batch"))
+                .toList();
+        if (running.isEmpty()) {
+            PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
+        }
+        FittedCluster fitted = fit(context, options, base).apply(running);
+        if (!fitted.unmet().isEmpty()) {
+            String refusal = running.size() == 1
+                    ? running.get(0).refusal(fitted.unmet()).getMessage()
+                    : "The jobs cannot run:\n  - " + String.join("\n  - ", fitted.unmet());
+            throw new JobFileException(withoutSecrets(files, String.valueOf(refusal)));
+        }
+        FittedCluster shown = new FittedCluster(
+                fitted.topology(),
+                fitted.assumed().stream()
+                        .map(line -> withoutSecrets(files, line))
+                        .toList(),
+                List.of());
+        shown.assumed().forEach(line -> context.terminal().say("nonet: assumed: " + line));
+        save(context, fitted.topology(), files.get(0).name());
+        return shown;
+    }
+
+    private static AdaptedJob read(JobFile file, Machine machine, Topology base) {
+        try {
+            return AdaptedJob.of(file, one -> one.parse(machine, base));
+        } catch (JobFileException e) {
+            throw new JobFileException(file.withoutSecrets(Story.reason(e)));
+        }
+    }
+
+    private static String withoutSecrets(List<JobFile> files, String text) {
+        return files.get(0).withoutSecrets(text);
+    }
+
+    static LoneMachine start(CliContext context, Topology topology) {
+        return context.engine()
+                .get()
+                .loneMachine(topology.versions(topology.nomadServers().get(0)));
+    }
+
+    /** Fits a cluster to jobs, or checks them against the user's. */
+    Function<List<AdaptedJob>, FittedCluster> fit(CliContext context, TopologyOptions options, Topology base) {
+        String architecture = context.engine()
+                .get()
+                .imageArchitecture(base.versions(base.nomadServers().get(0)));
+        ClusterFit fit = ClusterFit.from(base, architecture.isEmpty() ? "amd64" : architecture);
+        if (allowsPrivileged) {
+            fit.allowingPrivileged();
+        }
+        if (options.choosesNodes(context)) {
+            fit.keepingNodes();
+        }
+        return options.leavesClientsOpen(context) ? fit::fit : fit::check;
+    }
+
+    /** Does nothing without {@code --save-topology}. Replaces only a file that it has written. */
+    void save(CliContext context, Topology topology, String job) {
+        if (saveTo == null) {
+            return;
+        }
+        Path file = context.workingDirectory().resolve(saveTo);
+        try {
+            if (Files.isRegularFile(file)
+                    && Files.size(file) > 0
+                    && !InputFile.text(file).startsWith(SAVED)) {
+                throw wrong(
+                        "--save-topology: " + saveTo + " exists, and was not written by Nonet; choose another file");
+            }
+            Files.writeString(
+                    file,
+                    SAVED + job.replaceAll(".*/|\\p{Cc}", "") + ".\n"
+                            + TopologyFile.write(
+                                    topology.withName(Topology.nineNodes().name())));
+            context.terminal().say("nonet: wrote " + saveTo);
+        } catch (IOException e) {
+            throw new InputFile.WrongFileException("Cannot write " + saveTo + ": " + FileErrors.reason(e), e);
+        }
+    }
+}

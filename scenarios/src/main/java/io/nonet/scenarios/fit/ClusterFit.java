@@ -1,0 +1,219 @@
+package io.nonet.scenarios.fit;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.internal.ClientProperties;
+import io.nonet.scenarios.workload.internal.Constraint;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Changes the clients of a topology so that jobs can be placed on it as they are.
+ *
+ * <pre>{@code
+ * FittedCluster fitted = ClusterFit.from(Topology.nineNodes(), "amd64").fit(jobs);
+ * }</pre>
+ *
+ * <p>Not thread-safe while it is being configured.
+ */
+public final class ClusterFit {
+    /** Each has a Docker engine and three more services. */
+    public static final int MOST_CLIENTS = 12;
+
+    private static final Pattern PLAIN_API =
+            Pattern.compile("(?<!https://[^\\s/]{0,100}):(?:8500|4646)\\b|CONSUL_HTTP_ADDR|NOMAD_ADDR\\b");
+
+    private final Topology base;
+    private final Machines machines;
+    private int mostClients = MOST_CLIENTS;
+    private boolean allowsPrivileged;
+
+    private ClusterFit(Topology base, String architecture) {
+        this.base = base;
+        this.machines = new Machines(base, architecture);
+    }
+
+    /**
+     * Starts from a topology. Its clients must be alike; they lose their settings.
+     *
+     * @param architecture of the machines, such as {@code amd64} or {@code arm64}
+     */
+    public static ClusterFit from(Topology base, String architecture) {
+        return new ClusterFit(base, architecture);
+    }
+
+    /** Adds no client. */
+    public ClusterFit keepingNodes() {
+        mostClients = base.nomadClients().size();
+        return this;
+    }
+
+    /** Allows the privileged tasks and the capabilities that jobs ask for. They reach the host's kernel. */
+    public ClusterFit allowingPrivileged() {
+        allowsPrivileged = true;
+        return this;
+    }
+
+    /** Finds the cluster. It also names what keeps a job from running on it. */
+    public FittedCluster fit(List<AdaptedJob> jobs) {
+        List<Demand> demands = demands(jobs);
+        List<String> unmet = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
+        List<Client> clients = new ArrayList<>(
+                Stream.generate(Client::new).limit(base.nomadClients().size()).toList());
+        for (Demand demand : demands) {
+            unmet.addAll(ofMachines(demand));
+            demand.constraints.removeIf(one -> machines.decide(one.property().orElseThrow()));
+            int least = demand.leastClientsAmong(demands);
+            int found = place(
+                    demand, Math.max(base.nomadClients().size(), demand.canUseASpare() ? least + 1 : least), clients);
+            whyTooFew(demand, found, clients.size()).ifPresent(unmet::add);
+            remark(demand, found, least).ifPresent(remarks::add);
+        }
+        Topology topology = base;
+        try {
+            topology = withRegionAndApi(new ClientNodes(base, clients, allowsPrivileged).topology(), jobs);
+        } catch (TopologyException e) {
+            unmet.add("no cluster can have what is asked for: " + e.getMessage());
+        }
+        unmet.addAll(obstacles(topology, jobs));
+        return new FittedCluster(
+                topology,
+                Stream.concat(Differences.between(base, topology).stream(), remarks.stream())
+                        .toList(),
+                unmet);
+    }
+
+    /** Changes nothing, and names what keeps a job from running on the topology as it is. Leaves aside what only Nomad can tell. */
+    public FittedCluster check(List<AdaptedJob> jobs) {
+        List<String> unmet = new ArrayList<>();
+        boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
+        for (Demand demand : demands(jobs)) {
+            unmet.addAll(ofMachines(demand));
+            List<NodeSpec> allowed = ClientProperties.allowing(
+                            base, demand.job.spec().json(), demand.group)
+                    .stream()
+                    .filter(client -> client.client().hostNetworks().containsAll(demand.hostNetworks()))
+                    .toList();
+            if (isKnown && allowed.size() < demand.leastClients()) {
+                Stream<String> lacking = demand.constraints.stream()
+                        .filter(one -> base.nomadClients().stream()
+                                .anyMatch(client -> !ClientProperties.mayHold(one, base, client)))
+                        .map(Constraint::toString);
+                unmet.add(demand + " needs " + demand.leastClients() + " client(s), and " + allowed.size() + " fit"
+                        + Stream.concat(lacking, demand.hostNetworks().stream().map(name -> "host network " + name))
+                                .map(lack -> "; it asks for " + lack)
+                                .collect(Collectors.joining()));
+            }
+        }
+        unmet.addAll(obstacles(base, jobs));
+        return new FittedCluster(base, List.of(), unmet);
+    }
+
+    /** System jobs come last, so that they are on the clients of the others, too. */
+    private List<Demand> demands(List<AdaptedJob> jobs) {
+        return jobs.stream()
+                .flatMap(job -> JobParts.groups(job.spec()).stream().map(group -> new Demand(job, group, machines)))
+                .filter(demand -> demand.count() > 0)
+                .sorted(Comparator.comparing(Demand::isEverywhere))
+                .toList();
+    }
+
+    private List<String> ofMachines(Demand demand) {
+        return demand.constraints.stream()
+                .flatMap(one -> machines.whyNot(one).stream())
+                .map(reason -> demand + " " + reason)
+                .toList();
+    }
+
+    /** Returns how many clients have taken it: as many as it wants, if its constraints and the limit allow that. */
+    private int place(Demand demand, int wanted, List<Client> clients) {
+        int found = 0;
+        for (Client client : clients) {
+            found += client.take(demand, clients) ? 1 : 0;
+        }
+        // A system job gets no clients of its own while it runs somewhere.
+        while (found < (demand.isEverywhere() ? 1 : wanted) && clients.size() < mostClients) {
+            Client client = new Client();
+            if (!client.take(demand, clients)) {
+                break;
+            }
+            clients.add(client);
+            found++;
+        }
+        return found;
+    }
+
+    private Optional<String> whyTooFew(Demand demand, int found, int clients) {
+        if (found >= demand.leastClients()) {
+            return Optional.empty();
+        }
+        String needs = demand + " needs " + demand.leastClients() + " client(s)";
+        if (clients == mostClients && (found > 0 || new Client().take(demand, List.of()))) {
+            return Optional.of(needs + " of its own kind, and "
+                    + (mostClients == MOST_CLIENTS
+                            ? "Nonet launches at most " + MOST_CLIENTS
+                                    + " for jobs; lower its count, or describe a cluster with --config"
+                            : "the layout has " + mostClients + "; leave out the layout"));
+        }
+        return Optional.of(needs + ", and " + (found == 0 ? "none" : "only " + found) + " can meet its constraints: "
+                + demand.constraints.stream()
+                        .filter(one -> !one.right().equals("default"))
+                        .map(Constraint::toString)
+                        .collect(Collectors.joining(", ")));
+    }
+
+    private Optional<String> remark(Demand demand, int found, int least) {
+        if (found == 1 && base.nomadClients().size() > 1 && !demand.isEverywhere()) {
+            return Optional.of(demand + " is pinned to one host: while that is drained or lost, nothing replaces it");
+        }
+        return found > least && least >= base.nomadClients().size() && demand.canUseASpare()
+                ? Optional.of("a spare client for " + demand + ", whose instances need " + least)
+                : Optional.empty();
+    }
+
+    private static Topology withRegionAndApi(Topology topology, List<AdaptedJob> jobs) {
+        String region = jobs.stream()
+                .map(ClusterFit::region)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(topology.region());
+        boolean callsApi = jobs.stream()
+                .flatMap(job -> JobParts.tasks(job.spec()).stream())
+                .flatMap(JobParts::texts)
+                .anyMatch(PLAIN_API.asPredicate());
+        return topology.toBuilder()
+                .region(region)
+                .plainApi(topology.plainApi() || callsApi)
+                .build();
+    }
+
+    /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
+    private static String region(AdaptedJob job) {
+        return text(job.spec().json(), "Region").replaceFirst("^global$", "");
+    }
+
+    private static List<String> obstacles(Topology topology, List<AdaptedJob> jobs) {
+        List<String> found = new ArrayList<>();
+        for (AdaptedJob job : jobs) {
+            String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
+            job.obstacles(topology).forEach(obstacle -> found.add(prefix + obstacle));
+            if (!region(job).isEmpty() && !region(job).equals(topology.region())) {
+                found.add(prefix + "the job is for the region " + region(job) + ", and the cluster has only "
+                        + topology.region());
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,63 @@
+package io.nonet.scenarios.fit;
+
+import io.nonet.scenarios.workload.internal.ClientProperties;
+import io.nonet.scenarios.workload.internal.Privileges;
+import io.nonet.topology.ClientSettings;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Says in words what a fitted topology has, and the one it came from has not. */
+final class Differences {
+    private Differences() {}
+
+    static List<String> between(Topology base, Topology fitted) {
+        List<String> lines = new ArrayList<>();
+        if (!fitted.region().equals(base.region())) {
+            lines.add("region " + fitted.region());
+        }
+        if (!fitted.datacenter().equals(base.datacenter())) {
+            lines.add("datacenter " + fitted.datacenter());
+        }
+        if (fitted.plainApi() && !base.plainApi()) {
+            lines.add("tasks can call Consul and Nomad in plain HTTP");
+        }
+        List<String> names = names(fitted.nomadClients());
+        if (!names.equals(names(base.nomadClients()))) {
+            lines.add(names.size() + " clients: " + String.join(", ", names));
+        }
+        fitted.nomadClients().stream()
+                .filter(client -> !client.client().equals(ClientSettings.DEFAULT))
+                .collect(Collectors.groupingBy(NodeSpec::client, LinkedHashMap::new, Collectors.toList()))
+                .forEach((settings, alike) ->
+                        lines.add((alike.size() == names.size() ? "each client" : String.join(", ", names(alike)))
+                                + ": " + words(settings)));
+        return lines;
+    }
+
+    private static List<String> names(List<NodeSpec> nodes) {
+        return nodes.stream().map(NodeSpec::name).toList();
+    }
+
+    private static String words(ClientSettings client) {
+        List<String> words = new ArrayList<>();
+        client.datacenter().ifPresent(name -> words.add("datacenter " + name));
+        client.pool().ifPresent(name -> words.add("node pool " + name));
+        client.nodeClass().ifPresent(name -> words.add("class " + name));
+        client.meta()
+                .forEach((key, value) ->
+                        words.add((ClientProperties.needsMeta(key) ? "pretends " : "meta ") + key + "=" + value));
+        client.hostNetworks().forEach(name -> words.add("host network " + name));
+        client.hostVolumes().forEach(volume -> words.add("host volume " + volume.name()));
+        client.cpu().ifPresent(megahertz -> words.add("announces " + megahertz + " MHz"));
+        client.memory().ifPresent(megabytes -> words.add("announces " + megabytes + " MB"));
+        Privileges privileges = new Privileges(client.privileged(), client.capabilities());
+        if (!privileges.areNone()) {
+            words.add("allows " + privileges);
+        }
+        return String.join("; ", words);
+    }
+}

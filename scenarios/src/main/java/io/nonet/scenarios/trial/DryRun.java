@@ -1,0 +1,121 @@
+package io.nonet.scenarios.trial;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Machine;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.scenarios.workload.internal.ClosedPorts;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.Mounts;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * What a job file tells without a cluster. Nothing of it was tried.
+ *
+ * @param file its name
+ * @param job its id; empty if the file cannot be read
+ * @param cluster the one that it would run on; empty likewise
+ * @param missing all that keeps it from running; empty if nothing is known to
+ * @param notes such as the services that it looks up, and other jobs must provide
+ */
+public record DryRun(
+        String file,
+        Optional<String> job,
+        Optional<FittedCluster> cluster,
+        List<String> missing,
+        Substitutes substitutes,
+        List<String> notes,
+        List<Advice> advice) {
+    public DryRun {
+        missing = List.copyOf(missing);
+        notes = List.copyOf(notes);
+        advice = List.copyOf(advice);
+    }
+
+    /**
+     * Examines a file.
+     *
+     * @param machine any that has the topology's version of Nomad
+     * @param fit finds or checks the cluster of a job
+     */
+    public static DryRun of(
+            JobFile file, Machine machine, Topology topology, Function<List<AdaptedJob>, FittedCluster> fit) {
+        AdaptedJob job;
+        try {
+            job = AdaptedJob.of(file, one -> one.parse(machine, topology));
+        } catch (JobFileException e) {
+            return refused(file.name(), file.withoutSecrets(Story.reason(e)));
+        }
+        FittedCluster cluster = fit.apply(List.of(job));
+        List<String> missing = new ArrayList<>(cluster.unmet());
+        missing.addAll(job.missingData());
+        job.invalidity(machine).ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
+        if (JobParts.groups(job.spec()).stream().allMatch(group -> JobParts.count(group) == 0)) {
+            missing.add("Nomad would start no allocation; set a count above 0");
+        }
+        UnaryOperator<List<String>> hidden =
+                texts -> texts.stream().map(file::withoutSecrets).toList();
+        List<Advice> advice = JobAdvice.forFile(job.spec(), JobParts.scheduler(topology)).stream()
+                .map(change -> new Advice(change.stanza(), change.why(), file.withoutSecrets(change.lines())))
+                .toList();
+        return new DryRun(
+                file.name(),
+                Optional.of(file.withoutSecrets(job.spec().id())),
+                Optional.of(new FittedCluster(
+                        cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
+                hidden.apply(missing),
+                job.substitutes(),
+                hidden.apply(notes(job)),
+                advice);
+    }
+
+    /** That of a file that cannot be read. */
+    public static DryRun refused(String file, String reason) {
+        return new DryRun(
+                file, Optional.empty(), Optional.empty(), List.of(reason), Substitutes.NONE, List.of(), List.of());
+    }
+
+    private static List<String> notes(AdaptedJob job) {
+        JobSpec spec = job.spec();
+        List<JobService> own = Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream())
+                .toList();
+        List<String> notes = new ArrayList<>(ClosedPorts.of(spec));
+        for (JsonNode group : JobParts.groups(spec)) {
+            Lookup.of(group).stream()
+                    .filter(lookup -> own.stream().noneMatch(lookup::finds)
+                            && !lookup.service().matches("consul|nomad(-client)?"))
+                    .forEach(lookup -> notes.add("it looks up the service " + lookup.service() + " in "
+                            + lookup.provider() + "; try it together with the job that provides that"));
+            Mounts.paths(group).stream()
+                    .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
+                    .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
+            if (spec.type().equals("service") && JobParts.count(group) == 1) {
+                notes.add("group " + text(group, "Name") + " has one instance, so it is down while that is replaced");
+            }
+        }
+        job.substitutes().notChecked().forEach(thing -> notes.add("not covered: " + thing));
+        if (spec.type().endsWith("batch")) {
+            notes.add("it ends by itself, so it runs only with --against none");
+        }
+        return notes.stream().distinct().toList();
+    }
+
+    public boolean canRun() {
+        return missing.isEmpty();
+    }
+}

@@ -1,0 +1,224 @@
+package io.nonet.scenarios.workload;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Machine;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.Mounts;
+import io.nonet.scenarios.workload.internal.StandIns;
+import io.nonet.scenarios.workload.internal.TemplateData;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A job as Nonet runs it: with shared host volumes for its CSI volumes, and with {@linkplain JobNeeds#standIns stand-ins} if they are asked
+ * for. No cluster is needed for that.
+ *
+ * @param file its needs include what was made up
+ * @param unset the variables that have no value, unless the job has stand-ins. It cannot run then; placeholders only let it be read
+ */
+public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
+    public AdaptedJob {
+        unset = List.copyOf(unset);
+    }
+
+    /**
+     * Reads a job.
+     *
+     * @param parser such as {@code file -> file.parse(cluster)}
+     * @throws JobFileException if the file is wrong, or is a template
+     */
+    public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
+        AdaptedJob read = parse(file, parser).runnable().withoutCsi();
+        AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read;
+        return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset);
+    }
+
+    /** Fills in what Nomad misses, until it parses the file or misses something else. */
+    private static AdaptedJob parse(JobFile file, Function<JobFile, JobSpec> parser) {
+        List<String> unset = new ArrayList<>();
+        List<String> madeUp = new ArrayList<>();
+        String hcl = file.hcl();
+        while (true) {
+            try {
+                return new AdaptedJob(file, parser.apply(file.withText(hcl)), Substitutes.of(madeUp), unset);
+            } catch (JobFileException e) {
+                String error = Story.reason(e);
+                List<String> more = VariablePlaceholders.unsetIn(error).stream()
+                        .filter(name -> !unset.contains(name))
+                        .toList();
+                String filled = VariablePlaceholders.fill(hcl, more);
+                if (file.needs().standIns()) {
+                    for (String path : JobFolder.missingIn(error)) {
+                        madeUp.add("the file " + path + ", which is not in the job file's folder");
+                        filled = filled.replaceAll(
+                                "\\bfile\\(\\s*\"(?:\\./)?" + Pattern.quote(path) + "\"\\s*\\)", "\"# placeholder\"");
+                    }
+                }
+                if (filled.equals(hcl)) {
+                    throw unset.isEmpty()
+                            ? e
+                            : new JobFileException(
+                                    error + "\nThis is with placeholders. " + Obstacles.ofUnset(unset), e);
+                }
+                unset.addAll(more);
+                hcl = filled;
+            }
+        }
+    }
+
+    /** {@code nomad job inspect} also prints a job that was stopped. No cluster has a region whose name is no DNS label. Nomad forces no launch of a schedule that is off, or waits for a dispatch. */
+    private AdaptedJob runnable() {
+        String region = text(spec.json(), "Region");
+        boolean keepsRegion = region.matches("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?");
+        ObjectNode job = spec.json();
+        List<String> madeUp = new ArrayList<>();
+        job.remove("Stop");
+        if (!keepsRegion) {
+            madeUp.add("the cluster's region in place of " + region);
+            job.remove("Region");
+        }
+        if (job.hasNonNull("Periodic")
+                && (job.hasNonNull("ParameterizedJob")
+                        || !job.at("/Periodic/Enabled").asBoolean(true))) {
+            madeUp.add("one launch in place of the schedule");
+            job.remove("Periodic");
+        }
+        return with(
+                file.needs(),
+                new JobSpec(job),
+                new Substitutes(
+                        false, madeUp, TemplateLanguage.doubt(spec).stream().toList()));
+    }
+
+    private AdaptedJob withoutCsi() {
+        ObjectNode job = spec.json();
+        JobNeeds needs = file.needs();
+        List<String> madeUp = new ArrayList<>();
+        for (JsonNode group : job.path("TaskGroups")) {
+            for (ObjectNode volume : JobParts.blocks(group, "Volumes")) {
+                if (text(volume, "Type").equals("csi")) {
+                    madeUp.add("a folder that all clients share, in place of the CSI volume " + text(volume, "Source"));
+                    volume.put("Type", "host").remove(List.of("AccessMode", "AttachmentMode", "MountOptions"));
+                    for (String name : Mounts.names(volume, group).toList()) {
+                        needs = needs.sharing().containsKey(name)
+                                ? needs
+                                : needs.withSharing(name, JobNeeds.Sharing.SHARED);
+                    }
+                }
+            }
+        }
+        List<String> notChecked = madeUp.isEmpty()
+                ? List.of()
+                : List.of("the CSI plugin was not tested: how it attaches, detaches and locks volumes");
+        return with(needs, new JobSpec(job), new Substitutes(false, madeUp, notChecked));
+    }
+
+    private AdaptedJob withStandIns() {
+        StandIns standIns = new StandIns(spec);
+        AdaptedJob job = new AdaptedJob(file, standIns.spec, substitutes, List.of());
+        List<String> madeUp = new ArrayList<>(
+                unset.stream().map(name -> "the variable " + name).toList());
+        madeUp.addAll(missingData());
+        madeUp.addAll(standIns.changes);
+        TemplateData data = TemplateData.of(standIns.spec);
+        JobNeeds given = file.needs();
+        // Templates may parse these values, and this is JSON and YAML.
+        missingPrefixes(data).forEach(prefix -> data.keys.put(data.prefixes.get(prefix), "{}"));
+        // What the user gave replaces the placeholders.
+        JobNeeds needs = given.withConsulKeys(data.keys)
+                .withConsulKeys(given.consulKeys())
+                .withNomadVariables(data.variables)
+                .withNomadVariables(given.nomadVariables());
+        JobSpec dispatchable = standIns.spec.with(job::makeDispatchOptional);
+        return job.with(
+                needs,
+                dispatchable,
+                new Substitutes(
+                        true,
+                        madeUp,
+                        List.of(
+                                "the application and the settings of its driver: stand-ins ran in place of its tasks")));
+    }
+
+    private void makeDispatchOptional(ObjectNode job) {
+        if (job.get("ParameterizedJob") instanceof ObjectNode parameters) {
+            List<String> names = Stream.of("MetaRequired", "MetaOptional")
+                    .flatMap(field -> JobParts.values(parameters.path(field)))
+                    .toList();
+            names.forEach(parameters.putNull("MetaRequired").putArray("MetaOptional")::add);
+            missingMeta().forEach(name -> job.withObjectProperty("Meta").put(name, TemplateData.PLACEHOLDER));
+            if (lacksPayload()) {
+                parameters.put("Payload", "optional");
+            }
+        }
+    }
+
+    private AdaptedJob with(JobNeeds needs, JobSpec changed, Substitutes more) {
+        return new AdaptedJob(file.withNeeds(needs), changed, substitutes.and(more), unset);
+    }
+
+    /** The keys and variables that its templates wait for, and what a dispatch requires, unless they were given. */
+    public List<String> missingData() {
+        TemplateData data = TemplateData.of(spec);
+        JobNeeds needs = file.needs();
+        return Stream.of(
+                        data.keys.keySet().stream()
+                                .filter(path -> !needs.consulKeys().containsKey(path))
+                                .map(path -> "the Consul key " + path + " (--key)"),
+                        missingPrefixes(data).map(prefix -> "a Consul key below " + prefix + " (--key)"),
+                        data.variables.keySet().stream()
+                                .filter(path -> !needs.nomadVariables().containsKey(path))
+                                .map(path -> "the Nomad variable " + path + " (--nomad-variable)"),
+                        missingMeta().map(name -> "the meta " + name + " of a dispatch (--meta)"),
+                        Stream.of("the payload of a dispatch (--payload)").filter(any -> lacksPayload()))
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    private Stream<String> missingPrefixes(TemplateData data) {
+        return data.prefixes.keySet().stream()
+                .filter(prefix -> file.needs().consulKeys().keySet().stream().noneMatch(key -> key.startsWith(prefix)));
+    }
+
+    private Stream<String> missingMeta() {
+        return JobParts.values(spec.json().path("ParameterizedJob").path("MetaRequired"))
+                .filter(name -> !file.needs().dispatch().meta().containsKey(name));
+    }
+
+    private boolean lacksPayload() {
+        return text(spec.json().path("ParameterizedJob"), "Payload").equals("required")
+                && file.needs().dispatch().payload().isEmpty();
+    }
+
+    /** All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. */
+    public List<String> obstacles(Topology topology) {
+        List<String> found = new ArrayList<>(Obstacles.of(this, topology));
+        try {
+            var unused = PlannedJob.fitToVersion(topology, file, spec, warning -> {});
+        } catch (JobFileException e) {
+            found.add(Story.reason(e));
+        }
+        return found;
+    }
+
+    /** Why Nomad's command calls the job invalid; empty if it does not. Needs no agent on that machine. */
+    public Optional<String> invalidity(Machine machine) {
+        return NomadCommand.validate(machine, spec);
+    }
+
+    /** The refusal of a job, for these reasons. */
+    public JobFileException refusal(List<String> reasons) {
+        return new JobFileException(
+                file.name() + ": job " + spec.id() + " cannot run:\n  - " + String.join("\n  - ", reasons));
+    }
+}

@@ -1,0 +1,100 @@
+package io.nonet.scenarios.workload;
+
+import static io.nonet.scenarios.workload.Polling.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.Json;
+import io.nonet.client.nomad.NodeStub;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Gives the Nomad clients and their Docker engines new settings, restarts them, and waits until they are ready. */
+final class ClientRestart {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final String LOGIN = "/root/.docker/config.json";
+    private static final String PROXY = "/etc/nonet/dockerd-proxy";
+    /** Key in the clients' {@code meta}: its value shows that a client runs with the new settings. */
+    private static final String SETTINGS_ID = "nonet.settings";
+
+    /** Debian's Docker engine reads its proxy from the environment only. */
+    private static final String USE_PROXY = """
+            grep -q "$1" /etc/service/dockerd/run || sed -i "2i [ ! -e $1 ] || . $1" /etc/service/dockerd/run
+            """;
+
+    /** Adds the login to Nonet's own configuration: in a second file it would replace all other settings of the driver. */
+    private static final String USE_LOGIN = """
+            grep -qF "$1" "$2" || sed -i 's|^ *"allow_privileged"|"auth": {"config": "'"$1"'"}, &|' "$2"
+            """;
+
+    private ClientRestart() {}
+
+    /** Also applies the files that were added to the agents' configuration. */
+    static void run(Cluster cluster, JobNeeds.Registry registry) {
+        String settingsId = UUID.randomUUID().toString();
+        List<MachineFile> files = settings(registry, settingsId);
+        List<NodeSpec> clients = cluster.topology().nomadClients();
+        Parallel.forEach(clients, client -> configure(cluster.topology(), cluster.machine(client), registry, files));
+        await("clients with the new settings", TIMEOUT)
+                .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
+    }
+
+    private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {
+        return cluster.nomad().nodes().current(client.name()).stream()
+                .filter(NodeStub::isReady)
+                .filter(node -> cluster.topology().drivers(cluster.topology().node(node.name())).stream()
+                        .map(Driver::label)
+                        .allMatch(node::hasHealthyDriver))
+                .map(NodeStub::id)
+                .flatMap(id -> cluster.nomad().nodes().read(id).stream())
+                .anyMatch(node -> settingsId.equals(node.meta().get(SETTINGS_ID)));
+    }
+
+    private static void configure(
+            Topology topology, Machine machine, JobNeeds.Registry registry, List<MachineFile> files) {
+        machine.write(files);
+        if (registry.isGiven() && topology.drivers(machine.node()).contains(Driver.DOCKER)) {
+            if (registry.login().isPresent()) {
+
+                machine.run(
+                        TIMEOUT,
+                        "cannot give Nomad the registry login",
+                        List.of("sh", "-c", USE_LOGIN, "sh", LOGIN, NodeFiles.NOMAD));
+            }
+            List<String> useProxy = List.of("sh", "-c", USE_PROXY, "sh", PROXY);
+            machine.run(TIMEOUT, "cannot set the proxy of the Docker engine", useProxy);
+            machine.services().restart(Service.DOCKERD);
+        }
+        machine.services().restart(Service.NOMAD);
+    }
+
+    private static List<MachineFile> settings(JobNeeds.Registry registry, String settingsId) {
+        List<MachineFile> files = new ArrayList<>();
+        registry.login().ifPresent(login -> files.add(new MachineFile(LOGIN, ValuesFile.text(login), 0600)));
+        registry.mirror().ifPresent(mirror -> {
+            ObjectNode engine = Json.object();
+            engine.putArray("registry-mirrors").add(mirror);
+            files.add(new MachineFile("/etc/docker/daemon.json", engine.toString(), 0600));
+        });
+        registry.proxy().ifPresent(proxy -> {
+            String exports = "export HTTP_PROXY=%1$s\nexport HTTPS_PROXY=%1$s\n".formatted(JobFile.quoted(proxy));
+            files.add(new MachineFile(PROXY, exports, 0600));
+        });
+        files.add(new MachineFile(
+                "/etc/nomad.d/own-job.hcl",
+                "client {\n  meta { \"%s\" = \"%s\" }\n}\n".formatted(SETTINGS_ID, settingsId),
+                0600));
+        return files;
+    }
+}

@@ -1,0 +1,253 @@
+package io.nonet.scenarios.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.Nodes;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.FileArchive;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.observe.FileErrors;
+import io.nonet.scenarios.workload.JobNeeds.Sharing;
+import io.nonet.scenarios.workload.internal.ClientProperties;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.Mounts;
+import io.nonet.topology.HostVolume;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the host volumes and the bound paths of a job on the clients: as copies of the user's folders, or else empty. For one use. */
+final class JobVolumes {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Makes those of its arguments that are missing, and prints them. A name such as {@code app.conf} is taken for a file's. */
+    private static final String MAKE_PATHS = """
+            for path; do
+                case $path in /dev/* | /proc/* | /sys/*) continue ;; esac
+                [ ! -e "$path" ] && mkdir -p "${path%/*}/" || continue
+                if printf %s "$path" | grep -qE '\\.(cfg|cnf|conf|crt|db|env|hcl|ini|json|key|log|pem|sh|sock|toml|txt|xml|ya?ml)$'; then
+                    : >"$path" && chmod 666 "$path"
+                else
+                    mkdir -m 777 "$path"
+                fi && printf '%s\\n' "$path"
+            done
+            true
+            """;
+
+    /** Makes {@code $1} lead to the shared folder {@code $2}. */
+    private static final String LINK = """
+            mkdir -p -m 777 "$2" && mkdir -p "${1%/*}/" && { [ -L "$1" ] || [ ! -e "$1" ] || rmdir "$1"; } && ln -sfn "$2" "$1"
+            """;
+
+    private final Cluster cluster;
+    private final JobNeeds needs;
+    private final JobSpec spec;
+    private final List<NodeSpec> clients;
+    private final List<String> madeUp = new ArrayList<>();
+    private boolean isConfigured;
+
+    private JobVolumes(Cluster cluster, JobNeeds needs, JobSpec spec) {
+        this.cluster = cluster;
+        this.needs = needs;
+        this.spec = spec;
+        this.clients = cluster.topology().nomadClients();
+    }
+
+    /**
+     * Makes them, and gives the clients the registry. Restarts the clients if they need that.
+     *
+     * @return what is empty since nobody gave it, in words
+     * @throws JobFileException if a folder cannot be read, or the clients cannot have a volume in the way that was asked for
+     */
+    static List<String> provide(Cluster cluster, JobNeeds needs, JobSpec spec) {
+        return new JobVolumes(cluster, needs, spec).provide();
+    }
+
+    private List<String> provide() {
+        Set<String> names = new TreeSet<>(needs.hostVolumes().keySet());
+        for (JsonNode group : JobParts.groups(spec)) {
+            names.addAll(Mounts.volumes(group));
+        }
+        names.removeIf(name -> name.isEmpty() || name.startsWith("/"));
+        Map<NodeSpec, Map<String, String>> offered = names.isEmpty() ? Map.of() : offered();
+        for (String name : names) {
+            provideVolume(name, foldersOf(name, offered));
+        }
+        providePaths();
+        if (isConfigured || needs.registry().isGiven()) {
+            ClientRestart.run(cluster, needs.registry());
+        }
+        if (isConfigured) {
+            Map<NodeSpec, Map<String, String>> now = offered();
+            names.stream()
+                    .filter(name -> !isAsAsked(name, foldersOf(name, now)))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new JobFileException("Host volume " + name
+                                + ": the cluster has it on other clients than was asked for; change its topology file");
+                    });
+        }
+        return madeUp;
+    }
+
+    private Map<NodeSpec, Map<String, String>> offered() {
+        Nodes nodes = cluster.nomad().nodes();
+        Map<NodeSpec, Map<String, String>> offered = new LinkedHashMap<>();
+        clients.forEach(client ->
+                nodes.current(client.name()).ifPresent(node -> offered.put(client, nodes.hostVolumes(node.id()))));
+        return offered;
+    }
+
+    private static Map<NodeSpec, String> foldersOf(String name, Map<NodeSpec, Map<String, String>> offered) {
+        Map<NodeSpec, String> folders = new LinkedHashMap<>();
+        offered.forEach((client, volumes) ->
+                Optional.ofNullable(volumes.get(name)).ifPresent(path -> folders.put(client, path)));
+        return folders;
+    }
+
+    private boolean isAsAsked(String name, Map<NodeSpec, String> folders) {
+        boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
+        return !folders.isEmpty()
+                && (!needs.sharing().containsKey(name)
+                        || switch (needs.sharingOf(name)) {
+                            case EACH -> !isShared;
+                            case ONE -> folders.size() == 1;
+                            case SHARED -> isShared;
+                        });
+    }
+
+    private void provideVolume(String name, Map<NodeSpec, String> offered) {
+        Map<NodeSpec, String> folders = isAsAsked(name, offered) ? offered : configure(name);
+        Path given = needs.hostVolumes().get(name);
+        if (given != null) {
+            copy(given, folders);
+        } else if (folders.values().stream().allMatch(JobVolumes::isNonets)) {
+            madeUp.add("the host volume " + name + ", which starts empty " + where(needs.sharingOf(name)));
+        }
+    }
+
+    private static String where(Sharing sharing) {
+        return switch (sharing) {
+            case EACH -> "on each client";
+            case ONE -> "on one client";
+            case SHARED -> "and is shared";
+        };
+    }
+
+    private static boolean isNonets(String path) {
+        return path.startsWith(Mounts.OWN_VOLUMES + "/") || path.startsWith(HostVolume.SHARED + "/");
+    }
+
+    private Map<NodeSpec, String> configure(String name) {
+        JobNeeds.requireVolumeName(name);
+        String folder = needs.sharingOf(name) == Sharing.SHARED ? sharedFolder(name) : Mounts.folder(name, false);
+        List<NodeSpec> having = needs.sharingOf(name) == Sharing.ONE ? List.of(onlyClient(name)) : clients;
+        String file = "/etc/nomad.d/own-volume-" + name + ".hcl";
+        Parallel.forEach(clients, client -> {
+            Machine machine = cluster.machine(client);
+            if (having.contains(client)) {
+                machine.run(TIMEOUT, "cannot make " + folder, List.of("mkdir", "-p", "-m", "777", folder));
+                // HCL: in JSON Nomad does not understand nested blocks.
+                machine.write(List.of(new MachineFile(
+                        file, "client {\n  host_volume \"%s\" { path = \"%s\" }\n}\n".formatted(name, folder), 0600)));
+            } else {
+                machine.exec(TIMEOUT, List.of("rm", "-f", file));
+            }
+        });
+        isConfigured = true;
+        return having.stream().collect(Collectors.toMap(client -> client, client -> folder));
+    }
+
+    /** The first on which all groups that mount the volume may run. */
+    private NodeSpec onlyClient(String name) {
+        List<NodeSpec> fitting = new ArrayList<>(clients);
+        JobParts.groups(spec).stream()
+                .filter(group -> Mounts.volumes(group).contains(name))
+                .forEach(group -> fitting.retainAll(ClientProperties.allowing(cluster.topology(), spec.json(), group)));
+        return fitting.isEmpty() ? clients.get(0) : fitting.get(0);
+    }
+
+    private String sharedFolder(String name) {
+        if (clients.size() > 1
+                && !cluster.machine(clients.get(0))
+                        .exec(TIMEOUT, List.of("mountpoint", "-q", HostVolume.SHARED))
+                        .succeeded()) {
+            throw new JobFileException(
+                    "Volume " + name + ": the clients of cluster " + cluster.name() + " share no folder."
+                            + "\n  What to do: use a new cluster on Docker, or --volume-on " + name + "=each");
+        }
+        return Mounts.folder(name, true);
+    }
+
+    private void providePaths() {
+        needs.sharing().keySet().stream()
+                .filter(path -> path.startsWith("/") && needs.sharingOf(path) == Sharing.SHARED)
+                .sorted()
+                .forEach(path -> {
+                    List<String> link = List.of("sh", "-c", LINK, "sh", path, sharedFolder(path));
+                    if (Parallel.map(clients, client -> cluster.machine(client)
+                                    .exec(TIMEOUT, link)
+                                    .succeeded())
+                            .contains(false)) {
+                        throw new JobFileException(
+                                "Path " + path + " cannot be shared, since the nodes have files there");
+                    }
+                });
+        needs.hostVolumes().forEach((path, given) -> {
+            if (path.startsWith("/")) {
+                String folder = needs.sharingOf(path) == Sharing.SHARED ? Mounts.folder(path, true) : path;
+                copy(given, clients.stream().collect(Collectors.toMap(client -> client, client -> folder)));
+            }
+        });
+        List<String> paths = JobParts.groups(spec).stream()
+                .flatMap(group -> Mounts.paths(group).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (!paths.isEmpty()) {
+            List<String> command = Stream.concat(Stream.of("sh", "-c", MAKE_PATHS, "sh"), paths.stream())
+                    .toList();
+            Parallel.map(clients, client -> cluster.machine(client)
+                            .run(TIMEOUT, "cannot make the job's paths", command))
+                    .stream()
+                    .flatMap(String::lines)
+                    .distinct()
+                    .forEach(path -> madeUp.add("the path " + path + ", which starts empty on each client"));
+        }
+    }
+
+    private void copy(Path given, Map<NodeSpec, String> folders) {
+        boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
+        Parallel.forEach(
+                folders.entrySet().stream().limit(isShared ? 1 : Long.MAX_VALUE).toList(),
+                target -> copy(given, cluster.machine(target.getKey()), target.getValue()));
+    }
+
+    private static void copy(Path given, Machine machine, String target) {
+        if (isNonets(target)) {
+            machine.exec(TIMEOUT, List.of("rm", "-rf", target));
+        }
+        machine.exec(TIMEOUT, List.of("mkdir", "-p", "-m", "0777", target));
+        if (given.equals(JobNeeds.EMPTY)) {
+            return;
+        }
+        try (var archive = FileArchive.ofFolder(given)) {
+            machine.unpack(archive, target);
+        } catch (IOException e) {
+            throw new JobFileException(
+                    "Cannot copy folder " + given + " into a host volume: " + FileErrors.fileAndReason(e), e);
+        }
+    }
+}

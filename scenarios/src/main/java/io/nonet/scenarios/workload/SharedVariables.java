@@ -1,0 +1,48 @@
+package io.nonet.scenarios.workload;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets several job files take the same values for their variables. */
+final class SharedVariables {
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*variable\\s+\"?([\\w-]+)\"?\\s*\\{");
+    private static final Pattern VARIABLES = Pattern.compile("(?ms)^variables\\s*\\{(.*?)^}");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\s*([\\w-]+)\\s*=");
+
+    private SharedVariables() {}
+
+    static List<JobFile> declare(List<JobFile> files) {
+        if (files.size() == 1) {
+            return files;
+        }
+        Set<String> all =
+                files.stream().flatMap(SharedVariables::variables).collect(Collectors.toCollection(TreeSet::new));
+        return files.stream().map(file -> declaring(all, file)).toList();
+    }
+
+    private static Stream<String> variables(JobFile file) {
+        Stream<MatchResult> inBlocks = VARIABLES.matcher(file.hcl()).results().flatMap(block -> ASSIGNMENT
+                .matcher(block.group(1))
+                .results());
+        return Stream.concat(VARIABLE.matcher(file.hcl()).results(), inBlocks).map(found -> found.group(1));
+    }
+
+    private static JobFile declaring(Set<String> names, JobFile file) {
+        boolean hasValues = !file.variables().isEmpty() || !file.variableFiles().isEmpty();
+        if (!hasValues || file.hcl().stripLeading().startsWith("{")) {
+            return file;
+        }
+        Set<String> own = variables(file).collect(Collectors.toSet());
+        // At the end, so that messages have the file's own line numbers.
+        String more = names.stream()
+                .filter(name -> !own.contains(name))
+                .map(name -> "\nvariable \"" + name + "\" {\n  default = null\n}\n")
+                .collect(Collectors.joining());
+        return file.withText(file.hcl() + more);
+    }
+}

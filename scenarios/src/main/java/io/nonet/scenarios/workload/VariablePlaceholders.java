@@ -1,0 +1,180 @@
+package io.nonet.scenarios.workload;
+
+import static java.util.Map.entry;
+
+import io.nonet.scenarios.workload.internal.TemplateData;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Gives the variables of a job file in HCL values that fit their type, and what they are used for. */
+final class VariablePlaceholders {
+    private static final Pattern UNSET = Pattern.compile("Unset variable \"([\\w-]+)\"");
+    private static final Pattern TYPE = Pattern.compile("(?m)^\\s*type\\s*=");
+    private static final Pattern COMPOSED = Pattern.compile("(?s)(\\w+)\\s*\\(\\s*[\\[{]?(.*?)[\\]}]?\\s*\\)");
+    private static final Pattern FIELD = Pattern.compile("(?s)\"?([\\w-]+)\"?\\s*[=:](.*)");
+    private static final Pattern COMMENT = Pattern.compile("(?m)(#|//).*$|(?s)/\\*.*?\\*/");
+    private static final String LISTS =
+            "datacenters|crons|args|tags|ports|volumes|dns_servers|servers|extra_hosts|policies|for_each";
+    private static final String PORT = "static|to|port";
+    private static final int DEEPEST = 20;
+
+    /** By the last word of an attribute's or a variable's name. HCL turns a text into a number or a truth value where it needs one. */
+    private static final List<Map.Entry<String, String>> VALUES = List.of(
+            entry("crons?|schedule", "0 0 * * *"),
+            entry("source", TemplateData.PLACEHOLDER),
+            entry("job_type", "service"),
+            entry("network_mode", "bridge"),
+            entry("healthy_deadline", "5m"),
+            entry("progress_deadline", "20m"),
+            entry("memory_max", "65536"),
+            entry("time_?zone|tz", "UTC"),
+            entry("region", "global"),
+            entry("datacenters?|dcs?", "dc1"),
+            entry("namespace|pool", "default"),
+            entry("driver", "docker"),
+            entry("provider", "consul"),
+            entry("count|replicas|instances|canary|parallel|attempts|min|max|cores|[ug]id", "1"),
+            entry("priority|weight", "50"),
+            entry("cpu|memory|mem|ram|size|mb|mhz", "256"),
+            entry("interval|timeout|deadline|delay|time|ttl|stagger|splay|grace", "10s"),
+            entry("privileged|enabled?|force_pull|read_?only|overlap|sticky|migrate|revert|promote", "false"),
+            entry("ip|ips|addr|address|dns|servers?", "192.0.2.1"),
+            entry("dir|directory|folder|path", "/srv/placeholder"),
+            entry("volumes", "/srv/placeholder:/placeholder"),
+            entry("url|uri|endpoint", "http://placeholder.invalid/placeholder"),
+            entry("json", "{}"));
+
+    private final String hcl;
+    private int nextPort = 8080;
+
+    private VariablePlaceholders(String hcl) {
+        this.hcl = hcl;
+    }
+
+    /** The variables that an error of Nomad calls unset. */
+    static List<String> unsetIn(String error) {
+        return UNSET.matcher(error)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The file with a default for each of these variables, and without their validations. All else stays on its line. */
+    static String fill(String hcl, List<String> names) {
+        VariablePlaceholders placeholders = new VariablePlaceholders(hcl);
+        String filled = hcl;
+        for (String name : names) {
+            Matcher start = Pattern.compile("(?m)^[ \\t]*variable\\s+\"?" + Pattern.quote(name) + "\"?\\s*\\{")
+                    .matcher(filled);
+            if (start.find()) {
+                int end = HclOutline.find(filled, start.end(), "}");
+                String type = type(filled.substring(start.end(), end));
+                int after = Math.min(end + 1, filled.length());
+                filled = filled.substring(0, start.start())
+                        + filled.substring(start.start(), after).replaceAll("[^\\n]", "") + filled.substring(after)
+                        + "\nvariable \"" + name + "\" {\n" + (type.isEmpty() ? "" : "  type = " + type + "\n")
+                        + "  default = " + placeholders.value(type, name, 0) + "\n}\n";
+            }
+        }
+        return filled;
+    }
+
+    private static String type(String block) {
+        Matcher type = TYPE.matcher(block);
+        return type.find()
+                ? COMMENT.matcher(block.substring(type.end(), HclOutline.find(block, type.end(), "\n")))
+                        .replaceAll("")
+                        .strip()
+                : "";
+    }
+
+    private String value(String type, String name, int depth) {
+        Matcher composed = COMPOSED.matcher(type);
+        if (!composed.matches() || depth > DEEPEST) {
+            return simple(type, name);
+        }
+        List<String> parts = parts(composed.group(2));
+        String inner = parts.isEmpty() ? "" : parts.get(0);
+        return switch (composed.group(1)) {
+            case "list", "set" -> "[" + value(inner.equals("any") ? "string" : inner, name, depth + 1) + "]";
+            case "tuple" ->
+                parts.stream().map(part -> value(part, name, depth + 1)).collect(Collectors.joining(", ", "[", "]"));
+            case "map" ->
+                keys(name).stream()
+                        .map(key -> "\"" + key + "\" = " + value(inner, key, depth + 1))
+                        .collect(Collectors.joining(", ", "{", "}"));
+            case "object" ->
+                parts.stream()
+                        .map(FIELD::matcher)
+                        .filter(Matcher::matches)
+                        .map(field -> "\"" + field.group(1) + "\" = "
+                                + value(field.group(2).strip(), field.group(1), depth + 1))
+                        .collect(Collectors.joining(", ", "{", "}"));
+            default -> value(inner, name, depth + 1);
+        };
+    }
+
+    private static List<String> parts(String list) {
+        List<String> parts = new ArrayList<>();
+        int from = 0;
+        while (from < list.length()) {
+            int end = HclOutline.find(list, from, ",\n");
+            parts.add(list.substring(from, end).strip());
+            from = end + 1;
+        }
+        parts.removeIf(String::isEmpty);
+        return parts;
+    }
+
+    /** Those that the file reads of a map. */
+    private List<String> keys(String name) {
+        List<String> read = Pattern.compile("\\bvar\\." + Pattern.quote(name) + "(?:\\.|\\[\")([\\w-]+)")
+                .matcher(hcl)
+                .results()
+                .map(key -> key.group(1))
+                .distinct()
+                .toList();
+        return read.isEmpty() ? List.of(TemplateData.PLACEHOLDER) : read;
+    }
+
+    private String simple(String type, String name) {
+        // The attribute that it is the whole value of; group 2 has the bracket of a list.
+        String reference = "var\\." + Pattern.quote(name);
+        Matcher use = Pattern.compile("(\\w+)[ \\t]*=[ \\t]*(\\[?)\\s*(?:" + reference + "|\"\\$\\{" + reference
+                        + "}\")[ \\t]*(?:[\\]\\r\\n,}#]|$)")
+                .matcher(hcl);
+        boolean isUsed = use.find();
+        String text = (isUsed ? fitting(use.group(1)) : Optional.<String>empty())
+                .or(() -> fitting(name))
+                .orElse(TemplateData.PLACEHOLDER);
+        if (type.equals("bool")) {
+            return "false";
+        }
+        if (type.equals("number")) {
+            return text.matches("\\d+") ? text : "1";
+        }
+        boolean isList = !type.equals("string")
+                && isUsed
+                && use.group(1).matches(LISTS)
+                && use.group(2).isEmpty();
+        return isList ? "[\"" + text + "\"]" : "\"" + text + "\"";
+    }
+
+    private Optional<String> fitting(String name) {
+        Predicate<String> endsWith = words -> name.matches("(?i)(?:.*[_-])?(?:" + words + ")");
+        return endsWith.test(PORT)
+                ? Optional.of(Integer.toString(nextPort++))
+                : VALUES.stream()
+                        .filter(rule -> endsWith.test(rule.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findFirst();
+    }
+}
