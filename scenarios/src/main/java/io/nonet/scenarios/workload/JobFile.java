@@ -15,6 +15,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
+import io.nonet.observe.Redaction;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TextDecoder;
 import java.io.BufferedInputStream;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -277,9 +277,7 @@ public record JobFile(
 
     /** A text without the values that were given for the job. */
     public String withoutSecrets(String text) {
-        return secrets().stream()
-                .sorted(Comparator.comparing(String::length).reversed())
-                .reduce(text, (rest, secret) -> rest.replace(secret, "[redacted]"));
+        return Redaction.of(secrets()).apply(text);
     }
 
     /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */
