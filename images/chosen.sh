@@ -14,21 +14,22 @@ choose() {
     chosen=$(machine "$consul" "$nomad")
 }
 
-# choose_version NAME WANTED USUAL: prints the version for the image's name. For a program from --binaries it ends with the
-# program's checksum, so that a changed program gets a new image. Prints "unknown" if ask_version has not run that program yet.
+# choose_version NAME WANTED USUAL: prints the version for the image's name.
 choose_version() {
-    local file=$binaries/$1 sum said
-    if [ -z "$binaries" ] || [ ! -f "$file" ]; then
-        echo "${2:-$3}"
-        return
-    fi
+    if [ -n "$binaries" ] && [ -f "$binaries/$1" ]; then own_version "$1" "$binaries/$1" "$2"; else echo "${2:-$3}"; fi
+}
+
+# own_version NAME FILE WANTED: prints the version of a user's program. It ends with the program's checksum, so that a changed
+# program gets a new image. Prints "unknown" if ask_version has not run that program yet.
+own_version() {
+    local file=$2 sum said
     sum=$(short_sum 12 <"$file")
     if ! said=$(cat "$cache/programs/$1-$sum.version" 2>/dev/null); then
         echo unknown
         return
     fi
-    [ -z "$2" ] || [ "$2" = "$said" ] \
-        || missing "--$1 says $2, but $file says that it is $said" "leave out --$1, or name the folder of the other program"
+    [ -z "$3" ] || [ "$3" = "$said" ] \
+        || missing "--$1 says $3, but $file says that it is $said" "leave out --$1, or name the folder of the other program"
     case $said in
         *-*) echo "$said.own.$sum" ;;
         *) echo "$said-own.$sum" ;;
@@ -55,19 +56,19 @@ add_versions() {
     [ "$consul" = "$CONSUL_VERSION" ] || expected=$((expected + 1))
     [ "$nomad" = "$NOMAD_VERSION" ] || expected=$((expected + 1))
     say "adding Consul $consul and Nomad $nomad to the machine image: seconds, or some minutes to build them from source"
-    [ "$consul" = "$CONSUL_VERSION" ] || add_agent consul "$consul"
-    [ "$nomad" = "$NOMAD_VERSION" ] || add_agent nomad "$nomad"
+    [ "$consul" = "$CONSUL_VERSION" ] || add_agent consul "$consul" "${binaries:+$binaries/consul}"
+    [ "$nomad" = "$NOMAD_VERSION" ] || add_agent nomad "$nomad" "${binaries:+$binaries/nomad}"
     printf 'FROM %s\nCOPY opt /opt\nRUN check-image\n' "$image" >"$files/Dockerfile"
     docker_build "$files" "$content" "$1"
 }
 
-add_agent() { # NAME VERSION
+add_agent() { # NAME VERSION OWN-PROGRAM
     local file="$files/opt/$1/$2/$1" recipe
     case $2 in
         *own.*)
-            [ -n "$binaries" ] || missing "the image with your own $1 $2 is gone, or older than the rest" "name the program's folder again: --binaries DIR"
+            [ -n "$3" ] || missing "the image with your own $1 $2 is gone, or older than the rest" "name the program's folder again: --binaries DIR"
             mkdir -p "${file%/*}"
-            cp "$binaries/$1" "$file"
+            cp "$3" "$file"
             chmod 755 "$file"
             return
             ;;
@@ -98,7 +99,7 @@ ask_version() {
     said=$(docker run --rm --interactive --network none --entrypoint /bin/sh "$image" \
         -c 'cat >/tmp/program && chmod +x /tmp/program && /tmp/program version' 2>&1 <"$2") \
         || missing "$2 does not run on $platform: ${said##*$'\n'}" "take the program for $platform"
-    version=$(awk -v name="$1" 'tolower($1) == name && $2 ~ /^v[0-9]/ && !found { print substr($2, 2); found = 1 }' <<<"$said")
+    version=$(awk -v name="$1" '{ sub(/^OpenBao /, "Vault ") } tolower($1) == name && $2 ~ /^v[0-9]/ && !found { print substr($2, 2); found = 1 }' <<<"$said")
     [ -n "$version" ] || missing "$2 does not say that it is $1: ${said%%$'\n'*}" "name the folder that holds the program $1"
     require_version "$1" "$version"
     echo "$version" >"$work/version"

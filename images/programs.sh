@@ -18,6 +18,9 @@ nomad() { # VERSION MODULE
     program "opt/nomad/$1/nomad" "$1" hashicorp "$2" github.com/hashicorp/nomad 1 \
         -tags "ui netgo osusergo" -ldflags "$strip -linkmode external -extldflags -static"
 }
+vault() { # VERSION MODULE
+    program "opt/vault/$1/vault" "$1" hashicorp "$2" github.com/hashicorp/vault 0 -ldflags "$strip"
+}
 consul_template() {
     program usr/local/bin/consul-template "$CONSUL_TEMPLATE_VERSION" hashicorp \
         consul-template github.com/hashicorp/consul-template 0 -ldflags "$strip"

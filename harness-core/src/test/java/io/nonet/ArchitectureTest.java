@@ -14,6 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.docker.DockerProvisioner;
@@ -89,6 +90,7 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         "io.nonet.client",
                         "io.nonet.client.internal",
+                        VaultClient.class.getPackageName(),
                         ConsulClient.class.getPackageName(),
                         NomadClient.class.getPackageName(),
                         Cluster.class.getPackageName(),

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.link.LinkControl;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
+import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
@@ -277,6 +278,10 @@ public class Chaos {
             }
             Map<Service, String> revived = machine.services().revive(services);
             revived.forEach((service, state) -> addLeftover(machine, service, "was " + state));
+            if (services.contains(Service.VAULT) && cluster.vault().is(VaultClient.State.SEALED)) {
+                cluster.vault().unseal();
+                addLeftover(machine, Service.VAULT, "was sealed");
+            }
         }
 
         private void addLeftover(Machine machine, Service service, String state) {

@@ -62,10 +62,10 @@ public sealed interface Fault permits NetworkFault, NodeFault {
             return Stream.of(values()).filter(kind -> kind != CLOCK_SKEW).toList();
         }
 
-        /** All classes of faults. */
+        /** All classes of faults, also those that need more than a topology has, and so are never drawn. */
         static Stream<Class<? extends Fault>> types() {
-            return Stream.of(values())
-                    .<Class<? extends Fault>>map(kind -> kind.type)
+            return Stream.<Class<? extends Fault>>concat(
+                            Stream.of(values()).map(kind -> kind.type), Stream.of(SealFault.class))
                     .distinct();
         }
 

@@ -140,7 +140,7 @@ public record NetworkFault(LinkFault links) implements Fault {
         if (links.scope().protocols() != Scope.Protocols.UDP) {
             probed.addAll(
                     switch (links.scope().services()) {
-                        case ALL -> List.of(Service.CONSUL, Service.NOMAD);
+                        case ALL -> List.of(Service.CONSUL, Service.NOMAD, Service.VAULT);
                         case CONSUL -> List.of(Service.CONSUL);
                         case NOMAD -> List.of(Service.NOMAD);
                     });

@@ -1,6 +1,7 @@
 package io.nonet.chaos;
 
 import io.nonet.chaos.Fault.Footprint;
+import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
@@ -161,6 +162,7 @@ abstract class NodeMechanism extends Mechanism {
                 long seconds = machine.hostSpeed().stretch(ENGINE_ANSWER).toSeconds();
                 yield sh("timeout " + seconds + " docker version").succeeded();
             }
+            case VAULT -> cluster.vault().is(VaultClient.State.ACTIVE);
             case LINK -> false;
         };
     }

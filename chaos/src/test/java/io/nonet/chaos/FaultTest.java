@@ -40,6 +40,7 @@ class FaultTest {
                         "latency 100 ms, jitter 0 ms, tcp of consul"),
                 arguments(new ProcessFault("n", Service.CONSUL, ProcessFault.Action.KILL), "SIGKILL"),
                 arguments(new DiskFault("n", Service.CONSUL, DiskFault.Failure.FULL), "writes fail with ENOSPC"),
+                arguments(new SealFault("n"), "vault operator seal"),
                 arguments(new MachineFault("n"), "all its processes end at once"),
                 arguments(new ClockFault("n", Duration.ofSeconds(2)), "its clock is 2000 ms ahead"),
                 arguments(new OpenFilesFault("n", Agent.CONSUL), "its limit of open files is 0"),

@@ -86,6 +86,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("pause", ServiceCommands.Pause::new);
         COMMANDS.put("resume", ServiceCommands.Resume::new);
         COMMANDS.put("restart", ServiceCommands.Restart::new);
+        COMMANDS.put("seal", ServiceCommands.Seal::new);
         COMMANDS.put("upgrade", UpgradeCommand::new);
         COMMANDS.put("torture", TortureCommand::new);
         COMMANDS.put("judge", JudgeCommand::new);

@@ -79,6 +79,17 @@ public final class MutualTls {
                 .build());
     }
 
+    /**
+     * Presents {@code identity} to servers, for TLS connections of your own.
+     *
+     * @throws IllegalArgumentException as {@link #client} does
+     */
+    public static KeyManager presenting(Identity identity) {
+        X509Certificate[] chain = certificates("the client's certificate", identity.certificatePem());
+        return presenting(
+                chain, key(identity.privateKeyPem(), chain[0].getPublicKey().getAlgorithm()));
+    }
+
     /** A client with a connection pool of its own, so that one node's dead connections can be dropped alone. */
     OkHttpClient forOneNode() {
         return http.newBuilder()
@@ -88,9 +99,8 @@ public final class MutualTls {
 
     /** Sets up Java's TLS without key stores: loading them would take longer than the few calls of a command. */
     private static OkHttpClient.Builder withTls(Identity identity, String caCertificatePem) {
-        X509Certificate[] chain = certificates("the client's certificate", identity.certificatePem());
+        KeyManager own = presenting(identity);
         X509Certificate[] authorities = certificates("the CA certificate", caCertificatePem);
-        PrivateKey key = key(identity.privateKeyPem(), chain[0].getPublicKey().getAlgorithm());
         try {
             PKIXBuilderParameters rules = new PKIXBuilderParameters(
                     Arrays.stream(authorities)
@@ -103,7 +113,7 @@ public final class MutualTls {
             trust.init(new CertPathTrustManagerParameters(rules));
             TrustManager[] trusted = trust.getTrustManagers();
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {presenting(chain, key)}, trusted, null);
+            context.init(new KeyManager[] {own}, trusted, null);
             return new OkHttpClient.Builder()
                     .sslSocketFactory(context.getSocketFactory(), (X509TrustManager) trusted[0]);
         } catch (GeneralSecurityException failure) {

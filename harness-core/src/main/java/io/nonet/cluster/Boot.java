@@ -1,11 +1,13 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
+import io.nonet.client.vault.VaultClient;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.VaultAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
@@ -79,6 +82,9 @@ final class Boot {
     private void awaitPhases(long start, Duration limit) {
         long deadline = start + limit.toNanos();
         try {
+            if (cluster.topology().vault()) {
+                phase("vault", deadline, this::openVault);
+            }
             phase("agents", deadline, this::awaitAgents);
             phase("gossip", deadline, cluster.readiness()::awaitGossip);
             phase("ready", deadline, cluster.readiness()::await);
@@ -93,6 +99,40 @@ final class Boot {
         long start = cluster.timeline().nanos();
         await.accept(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
         cluster.timeline().record(new Observation.Phase(name, cluster.timeline().since(start)));
+    }
+
+    /** Nomad's agents wait for it, so it comes first. */
+    private void openVault(Duration within) {
+        Vault vault = cluster.vault();
+        AtomicReference<String> problem = new AtomicReference<>("it does not answer");
+        try {
+            Awaitility.await("Vault admits Nomad")
+                    .pollDelay(Duration.ZERO)
+                    .atMost(within)
+                    .until(() -> {
+                        requireNoCrashLoop();
+                        try {
+                            if (vault.is(VaultClient.State.UNINITIALIZED)) {
+                                vault.initialize();
+                            }
+                            // With workload identities Nomad must run by now, and a server that runs tasks waits for
+                            // its Consul token.
+                            if (VaultAccess.usesIdentities(cluster.topology()) && vault.is(VaultClient.State.ACTIVE)) {
+                                awaitAgents(within);
+                            }
+                            vault.admitNomad();
+                            return true;
+                        } catch (ClientException e) {
+                            problem.set(String.valueOf(e.getMessage()));
+                            return false;
+                        }
+                    });
+        } catch (ConditionTimeoutException e) {
+            throw new NotReadyException(
+                    cluster.name(),
+                    within,
+                    List.of("Vault: " + problem.get() + ". " + endOfLog(vault.machine(), Service.VAULT)));
+        }
     }
 
     /** The limit for this host, whose speed a short command measures. */

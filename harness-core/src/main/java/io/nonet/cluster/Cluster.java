@@ -42,6 +42,7 @@ public final class Cluster implements AutoCloseable {
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
+    private @Nullable Vault vault;
     private @Nullable Map<String, String> tokens;
 
     private volatile Optional<NodeSpec> avoided = Optional.empty();
@@ -131,6 +132,22 @@ public final class Cluster implements AutoCloseable {
         return topology.agents().stream()
                 .map(agent -> new AgentSystem(this, agent))
                 .toList();
+    }
+
+    /**
+     * Its Vault server.
+     *
+     * @throws EnvironmentUnusableException if it has none
+     */
+    public synchronized Vault vault() {
+        if (vault == null) {
+            NodeSpec node = topology.vaultNode()
+                    .orElseThrow(() -> new EnvironmentUnusableException(
+                            "Cluster " + name() + " has no Vault.",
+                            "Launch one with --vault, or with vault: true in its topology file."));
+            vault = new Vault(this, node, tls());
+        }
+        return vault;
     }
 
     private void requireConsul() {

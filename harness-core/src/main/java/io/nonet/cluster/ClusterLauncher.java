@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -106,7 +107,9 @@ public record ClusterLauncher(
     private static List<MachineFile> files(
             Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
         List<MachineFile> files = new ArrayList<>(MachineFiles.render(topology, node, addresses, secrets));
-        for (Service service : EnumSet.complementOf(EnumSet.copyOf(Service.of(topology, node)))) {
+        Set<Service> unwanted = EnumSet.complementOf(EnumSet.copyOf(Service.of(topology, node)));
+        unwanted.remove(Service.VAULT); // not in the image
+        for (Service service : unwanted) {
             files.add(new MachineFile("/etc/service/" + service.label() + "/down", "", 0644));
         }
         return files;

@@ -105,7 +105,17 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     @Override
     public List<Readiness.Condition> conditions() {
         return List.of(
-                this::tokenProblems, () -> Readiness.gossipProblems(cluster.consulSystem()), this::keyValueProblems);
+                this::tokenProblems,
+                () -> Readiness.gossipProblems(cluster.consulSystem()),
+                this::keyValueProblems,
+                this::meshProblems);
+    }
+
+    private List<String> meshProblems() {
+        return cluster.topology().connect()
+                        && cluster.consul().connect().trustDomain().isEmpty()
+                ? List.of("Connect has no certificate authority yet")
+                : List.of();
     }
 
     private List<String> tokenProblems() {

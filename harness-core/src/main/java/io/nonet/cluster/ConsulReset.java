@@ -7,11 +7,23 @@ import io.nonet.client.consul.CatalogService;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.internal.VaultServer;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Removes what tests have left in Consul. */
 record ConsulReset(Cluster cluster) {
+    /** Those that depend on others come first. */
+    private static final List<String> ENTRY_KINDS = List.of(
+            "ingress-gateway",
+            "terminating-gateway",
+            "service-intentions",
+            "service-router",
+            "service-splitter",
+            "service-resolver",
+            "service-defaults",
+            "proxy-defaults",
+            "mesh");
     /** Begins the removal, and returns what there was. */
     List<String> run() {
         ConsulClient consul = cluster.consul();
@@ -33,12 +45,19 @@ record ConsulReset(Cluster cluster) {
         List<CatalogService> services = consul.catalog().services().keySet().stream()
                 .filter(name -> !AgentSystem.OWN_SERVICES.contains(name))
                 .flatMap(name -> consul.catalog().service(name).stream())
+                .filter(service -> !service.serviceId().equals(VaultServer.SERVICE_ID))
                 .toList();
         services.forEach(service -> {
             found.add("Consul's service " + service.serviceId() + " on " + service.node());
             deregister(service);
         });
         Parallel.map(cluster.topology().nodes(), this::removeChecks).forEach(found::addAll);
+        if (cluster.topology().connect()) {
+            ENTRY_KINDS.forEach(kind -> consul.connect().entries(kind).forEach(name -> {
+                found.add("Consul's " + kind + " " + name);
+                consul.connect().deleteEntry(kind, name);
+            }));
+        }
         return found;
     }
 

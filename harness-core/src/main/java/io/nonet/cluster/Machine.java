@@ -28,6 +28,11 @@ public interface Machine {
     /** The HTTPS address by which the host reaches the node's Nomad agent; empty if it runs none. */
     Optional<URI> nomad();
 
+    /** The HTTPS address by which the host reaches Vault. Only for the node that runs it. */
+    default URI vault() {
+        throw new MachineException(node().name(), "its provider does not support Vault");
+    }
+
     /** The HTTP address by which the host reaches the control API of the node's Toxiproxy, on loopback only. */
     URI toxiproxy();
 

@@ -31,7 +31,9 @@ import org.awaitility.core.ConditionTimeoutException;
  *       it found unhealthy again;
  *   <li>a write to Consul's key/value store and a consistent read of it succeed;
  *   <li>every Nomad client is ready, eligible and has all its drivers healthy. Its earlier registrations, if any, are down;
- *   <li>Consul's catalog lists every Nomad server and client.
+ *   <li>Consul's catalog lists every Nomad server and client;
+ *   <li>with Connect, the mesh has its certificate authority;
+ *   <li>with Vault, that is unsealed and admits Nomad, and every client has found it.
  * </ul>
  */
 public final class Readiness {
@@ -61,6 +63,9 @@ public final class Readiness {
             // Nomad's come first: they take longest to hold, and Consul's include a write.
             rest.addAll(0, system.control().conditions());
             rest.add(0, () -> autopilotProblems(system));
+        }
+        if (cluster.topology().vault()) {
+            rest.add(() -> cluster.vault().problems());
         }
         this.stages = List.of(leaders, rest);
         this.recordedAt = cluster.timeline().nanos();

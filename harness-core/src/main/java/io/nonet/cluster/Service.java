@@ -17,7 +17,9 @@ public enum Service {
     /** The Nomad agent, on Nomad servers and clients. */
     NOMAD,
     /** The node's own Docker engine, on Nomad clients with the docker driver. */
-    DOCKERD;
+    DOCKERD,
+    /** The Vault server, on one node of a cluster with Vault. */
+    VAULT;
 
     /** The name of the service's folder under {@code /etc/service} and of its log folder. */
     public String label() {

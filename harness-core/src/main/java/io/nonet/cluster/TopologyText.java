@@ -48,6 +48,12 @@ public final class TopologyText {
         if (topology.offline()) {
             label.put("offline", true);
         }
+        if (topology.connect()) {
+            label.put("connect", true);
+        }
+        if (topology.vault()) {
+            label.put("vault", topology.vaultVersion());
+        }
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
         return label.toString();
@@ -124,7 +130,10 @@ public final class TopologyText {
                     List.of(JSON.convertValue(label.withArray("node-versions"), NodeVersion[].class)),
                     label.path("acl").asBoolean(),
                     label.path("plain-api").asBoolean(),
-                    label.path("offline").asBoolean()));
+                    label.path("offline").asBoolean(),
+                    label.path("connect").asBoolean(),
+                    label.has("vault"),
+                    label.path("vault").asText(Versions.DEFAULT_VAULT)));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

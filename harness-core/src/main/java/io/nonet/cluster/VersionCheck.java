@@ -6,6 +6,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.UpgradeRules;
 import io.nonet.topology.VersionFacts;
+import io.nonet.topology.internal.VaultAccess;
 import java.util.List;
 
 /** Refuses versions of Consul and Nomad before a cluster is launched with them, or upgraded to them. */
@@ -47,6 +48,12 @@ public final class VersionCheck {
                                             + ", or remove pool from the topology.");
                         });
             }
+        }
+        if (topology.vault() && VaultAccess.usesIdentities(topology) != VaultAccess.usesIdentities(upgraded)) {
+            throw new EnvironmentUnusableException(
+                    VersionFacts.VAULT_NEEDS_IDENTITIES.about(VersionFacts.VAULT_NEEDS_IDENTITIES.versions())
+                            + " Nonet does not move a running cluster to them.",
+                    "Launch a new cluster of that version.");
         }
         List<String> refusals = UpgradeRules.refusals(topology, upgraded);
         if (!refusals.isEmpty()) {

@@ -70,6 +70,11 @@ record DockerMachine(
     }
 
     @Override
+    public URI vault() {
+        return url("https", Port.VAULT_HTTPS);
+    }
+
+    @Override
     public URI toxiproxy() {
         return url("http", Port.TOXIPROXY_CONTROL);
     }

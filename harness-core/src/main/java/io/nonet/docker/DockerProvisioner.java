@@ -54,6 +54,7 @@ public final class DockerProvisioner implements Provisioner {
 
     private final Map<String, String> extraLabels;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
+    private final Set<String> preparedVaults = ConcurrentHashMap.newKeySet();
     private @Nullable EngineConnection connection;
     private @Nullable DockerClient client;
 
@@ -104,6 +105,26 @@ public final class DockerProvisioner implements Provisioner {
                 preparedImages.add(versions);
             }
         }
+        if (topology.vault() && !preparedVaults.contains(topology.vaultVersion())) {
+            new VaultImage(topology.vaultVersion()).build(dockerVariables(), progress);
+            preparedVaults.add(topology.vaultVersion());
+        }
+    }
+
+    /**
+     * Makes your own build of Vault or OpenBao available to clusters.
+     *
+     * @param program built for the engine's platform
+     * @return the {@linkplain Topology#vaultVersion version} that identifies it, which ends with a checksum
+     * @throws EnvironmentUnusableException if it does not run there
+     */
+    public String prepareVault(Path program, Consumer<String> progress) {
+        return VaultImage.of(program, dockerVariables(), progress).version();
+    }
+
+    /** Like {@link #copyFromImage}, for the program of a version of Vault that was prepared. */
+    public void copyVault(String version, Path target) {
+        new VaultImage(version).copyProgram(docker(), target);
     }
 
     /**
@@ -120,6 +141,9 @@ public final class DockerProvisioner implements Provisioner {
     @Override
     public Addresses reserve(Topology topology, Lease lease) {
         preflight().check(topology);
+        if (topology.vault()) {
+            var unused = new VaultImage(topology.vaultVersion()).id(docker());
+        }
         requireFreeName(topology.name());
         Map<String, String> used = usedSubnets();
         if (topology.subnet().isPresent()) {

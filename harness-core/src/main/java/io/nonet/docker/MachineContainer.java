@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -72,6 +73,9 @@ record MachineContainer(
                     .withAttachStdin(true)
                     .withHostConfig(host(withheld))
                     .exec();
+            if (topology.vaultNode().equals(Optional.of(node))) {
+                new VaultImage(topology.vaultVersion()).copyInto(docker, name());
+            }
         } catch (ConflictException e) {
             throw new EnvironmentUnusableException(
                     "The container name " + name() + " is in use.",

@@ -140,7 +140,11 @@ final class MachineImage {
 
     /** Copies a file from the image; leaves no partial file after an error. */
     static void copyFile(DockerClient docker, Versions versions, String path, Path target) {
-        String image = id(docker, versions);
+        copyFile(docker, id(docker, versions), name(versions), path, target);
+    }
+
+    /** The same from any image, by its id and its name. */
+    static void copyFile(DockerClient docker, String image, String name, String path, Path target) {
         try (TemporaryContainer container = TemporaryContainer.create(docker, image, settings -> {});
                 InputStream archive =
                         docker.copyArchiveFromContainerCmd(container.id(), path).exec();
@@ -154,7 +158,7 @@ final class MachineImage {
             part.become(target);
         } catch (DockerException | IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot copy " + path + " from " + name(versions) + " to " + target + ": " + e.getMessage(),
+                    "Cannot copy " + path + " from " + name + " to " + target + ": " + e.getMessage(),
                     "Check that the image has this file, and the free disk space.",
                     e);
         }
@@ -169,20 +173,25 @@ final class MachineImage {
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "None of the engine's machine images has " + agent.title() + " " + version + ".",
                         "Run " + buildCommand(Versions.DEFAULT.with(agent, version)) + "."));
-        try (TemporaryContainer image = TemporaryContainer.create(docker, id(docker, source), settings -> {});
+        copyFolder(docker, name(source), folder, container, target);
+    }
+
+    /** Copies a folder of any image into a folder of a container, which need not run. */
+    static void copyFolder(DockerClient docker, String source, String folder, String container, String target) {
+        try (TemporaryContainer image = TemporaryContainer.create(docker, source, settings -> {});
                 InputStream archive =
                         docker.copyArchiveFromContainerCmd(image.id(), folder).exec()) {
             DockerMachine.unpack(docker, container, archive, target);
         } catch (DockerException | IOException e) {
             throw new EnvironmentUnusableException(
-                    "Cannot copy " + folder + " from " + name(source) + ": " + e.getMessage(),
+                    "Cannot copy " + folder + " from " + source + ": " + e.getMessage(),
                     "Check the free disk space on the engine's host.",
                     e);
         }
     }
 
     /** Runs the script {@code images/build}, which is part of this library's jar, and returns its output. */
-    private static List<String> runBuildScript(
+    static List<String> runBuildScript(
             Map<String, String> dockerVariables, List<String> options, Consumer<String> progress) {
         try {
             Path folder = Files.createTempDirectory("nonet-images");

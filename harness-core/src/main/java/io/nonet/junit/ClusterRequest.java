@@ -52,7 +52,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         TopologyBuilder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !annotation.noConsul())
                 .acl(inFile.acl() || annotation.acl())
-                .plainApi(inFile.plainApi() || annotation.plainApi());
+                .plainApi(inFile.plainApi() || annotation.plainApi())
+                .connect(inFile.connect() || annotation.connect())
+                .vault(inFile.vault() || annotation.vault());
         Topology topology =
                 (annotation.layout().isEmpty() ? builder : builder.layout(Layout.of(annotation.layout()))).build();
         topology = annotation.consul().isEmpty() ? topology : topology.withVersion(Agent.CONSUL, annotation.consul());
@@ -176,6 +178,14 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         }
         if (topology.plainApi() && !found.plainApi()) {
             differences.add("it has no plain API");
+        }
+        if (topology.connect() && !found.connect()) {
+            differences.add("it has no Connect");
+        }
+        if (topology.vault() && !found.vault()) {
+            differences.add("it has no Vault");
+        } else if (topology.vault() && !topology.vaultVersion().equals(Versions.DEFAULT_VAULT)) {
+            compare(differences, "vault", topology.vaultVersion(), found.vaultVersion());
         }
         if (topology.offline() && !found.offline()) {
             differences.add("it is not offline");

@@ -36,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  *       eligible and have one registration each, and its scheduler has the default settings;
  *   <li>Consul has no keys, sessions, nodes, services or checks except those of the cluster itself;
  *   <li>with ACLs, the agents' tokens exist;
+ *   <li>with Connect, the mesh has no intentions or other configuration entries;
+ *   <li>with Vault, that is unsealed, and has no engines, policies or auth methods of tests;
  *   <li>the cluster is {@linkplain io.nonet.cluster.Readiness ready}.
  * </ul>
  *
- * <p>Logs, Raft's history, Consul's configuration entries and prepared queries, other ACL tokens and policies, files in host volumes, and images in the clients' Docker engines stay, and
+ * <p>Logs, Raft's history, Consul's other configuration entries and prepared queries, other ACL tokens and policies, files in host volumes, and images in the clients' Docker engines stay, and
  * so do active faults.
  */
 final class ClusterReset {
@@ -133,6 +135,9 @@ final class ClusterReset {
             Collections.reverse(systems);
             systems.forEach(system -> found.addAll(system.removeLeftovers()));
             found.addAll(startingEngines());
+            if (found.isEmpty() && cluster.topology().vault()) {
+                cluster.vault().reset();
+            }
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
             found.add(String.valueOf(e.getMessage()));

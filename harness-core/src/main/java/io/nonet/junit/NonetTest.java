@@ -46,6 +46,12 @@ public @interface NonetTest {
     /** Whether tasks can call the agents in plain HTTP, even if the topology does not say so. */
     boolean plainApi() default false;
 
+    /** Whether Consul's service mesh is on, even if the topology does not say so. */
+    boolean connect() default false;
+
+    /** Whether the cluster has Vault, even if the topology does not say so. */
+    boolean vault() default false;
+
     /** The version of Consul, such as {@code 1.15.4}; empty for the topology's. */
     String consul() default "";
 

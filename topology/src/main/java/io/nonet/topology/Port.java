@@ -17,7 +17,9 @@ public enum Port {
     /** Nomad servers: gossip, over TCP and UDP. */
     NOMAD_SERF(4648),
     /** Every node: Toxiproxy's control API; it has no authentication, so the packet filter blocks other nodes. */
-    TOXIPROXY_CONTROL(8474);
+    TOXIPROXY_CONTROL(8474),
+    /** Vault, if the cluster has it: HTTP API over TLS. */
+    VAULT_HTTPS(8200);
 
     private final int number;
 

@@ -3,6 +3,7 @@ package io.nonet.topology;
 import static io.nonet.topology.Agent.CONSUL;
 import static io.nonet.topology.Agent.NOMAD;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -89,10 +90,19 @@ public record Release(Agent agent, String version, Standing standing, String rem
 
     /** Warnings about the releases that a cluster runs, in sentences; none for tested ones. */
     public static List<String> warnings(Topology topology) {
-        return Stream.concat(
-                        of(topology).stream().flatMap(release -> release.warning().stream()),
-                        UpgradeRules.warnings(topology, topology).stream())
-                .toList();
+        List<String> warnings = new ArrayList<>();
+        of(topology).forEach(release -> release.warning().ifPresent(warnings::add));
+        warnings.addAll(UpgradeRules.warnings(topology, topology));
+        String remedy = " nonet selftest --vault shows whether it works.";
+        if (topology.vault() && !topology.vaultVersion().equals(Versions.DEFAULT_VAULT)) {
+            warnings.add("Vault " + topology.vaultVersion() + " was never tested with Nonet." + remedy);
+        }
+        if (topology.vault() && VersionFacts.VAULT_NEEDS_IDENTITIES.holdsIn(topology)) {
+            warnings.add(
+                    "Nonet's set-up of workload identities for Vault follows the vendors' documents; it was read, not run."
+                            + remedy);
+        }
+        return List.copyOf(warnings);
     }
 
     /** A warning about this release, as a sentence; empty if it was tested. */

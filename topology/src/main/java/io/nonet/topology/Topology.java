@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
  * @param acl whether Consul and Nomad deny everything that no token allows
  * @param plainApi whether tasks can also call the agents in plain HTTP
  * @param offline whether the nodes and their tasks reach nothing but each other
+ * @param connect whether Consul's service mesh is on
+ * @param vault whether it has a Vault server, from which tasks get tokens
+ * @param vaultVersion the version of that server, if it has or gets one
  */
 public record Topology(
         String name,
@@ -46,7 +50,10 @@ public record Topology(
         List<NodeVersion> nodeVersions,
         boolean acl,
         boolean plainApi,
-        boolean offline) {
+        boolean offline,
+        boolean connect,
+        boolean vault,
+        String vaultVersion) {
     static final int MOST_CLIENTS = 50;
     static final int LONGEST_LABEL = 63;
     static final int LONGEST_NAME = 40;
@@ -83,9 +90,14 @@ public record Topology(
         configuration = List.copyOf(configuration);
         nodeVersions = List.copyOf(nodeVersions);
         requireExistingNodes(nodeVersions, nodes);
+        Versions.requireVersion("vault", vaultVersion);
+        if (connect && nodes.stream().noneMatch(node -> node.runs(Agent.CONSUL))) {
+            throw new TopologyException("connect", "a cluster with Consul", "none")
+                    .saying("Connect is a part of Consul, which this cluster leaves out. Remove one of both.");
+        }
     }
 
-    /** A topology that has neither ACLs nor the plain API, and is not offline. */
+    /** A topology that has no ACLs, plain API, Connect or Vault, and is not offline. */
     public Topology(
             String name,
             String datacenter,
@@ -110,7 +122,10 @@ public record Topology(
                 nodeVersions,
                 false,
                 false,
-                false);
+                false,
+                false,
+                false,
+                Versions.DEFAULT_VAULT);
     }
 
     /** A topology with the same versions on all nodes and no configuration files of your own. */
@@ -225,7 +240,10 @@ public record Topology(
                 others,
                 acl,
                 plainApi,
-                offline);
+                offline,
+                connect,
+                vault,
+                vaultVersion);
     }
 
     /** The versions that a node runs. */
@@ -261,6 +279,13 @@ public record Topology(
     /** Whether it has Consul. Every cluster has Nomad. */
     public boolean hasConsul() {
         return !consulServers().isEmpty();
+    }
+
+    /** The node that runs Vault: the first Nomad server that runs no tasks, or else the first. Empty without Vault. */
+    public Optional<NodeSpec> vaultNode() {
+        return vault
+                ? nomadServers().stream().min(Comparator.comparing(node -> node.is(Role.NOMAD_CLIENT)))
+                : Optional.empty();
     }
 
     /** Consul, if it has that, and Nomad. */

@@ -37,6 +37,9 @@ public final class TopologyBuilder {
     private boolean acl;
     private boolean plainApi;
     private boolean offline;
+    private boolean connect;
+    private boolean vault;
+    private String vaultVersion = Versions.DEFAULT_VAULT;
     private String name = "nonet";
     private String datacenter = "dc1";
     private String region = "global";
@@ -71,6 +74,9 @@ public final class TopologyBuilder {
         acl = topology.acl();
         plainApi = topology.plainApi();
         offline = topology.offline();
+        connect = topology.connect();
+        vault = topology.vault();
+        vaultVersion = topology.vaultVersion();
         name = topology.name();
         datacenter = topology.datacenter();
         region = topology.region();
@@ -156,6 +162,25 @@ public final class TopologyBuilder {
     /** Whether the nodes and their tasks reach nothing but each other, and look up no name outside. The host still reaches them. */
     public TopologyBuilder offline(boolean value) {
         offline = value;
+        return this;
+    }
+
+    /** Whether Consul's service mesh is on, so that jobs can have sidecars and gateways. Needs Consul. */
+    public TopologyBuilder connect(boolean value) {
+        connect = value;
+        return this;
+    }
+
+    /** Whether the cluster has a Vault server, from which tasks get tokens. */
+    public TopologyBuilder vault(boolean value) {
+        vault = value;
+        return this;
+    }
+
+    /** The version of Vault. It does not add Vault to the cluster. */
+    public TopologyBuilder vaultVersion(String version) {
+        Versions.requireVersion("vault", version);
+        vaultVersion = version;
         return this;
     }
 
@@ -251,7 +276,10 @@ public final class TopologyBuilder {
                 nodeVersions,
                 acl,
                 plainApi,
-                offline);
+                offline,
+                connect,
+                vault,
+                vaultVersion);
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }

@@ -148,6 +148,18 @@ public final class VersionFacts {
             "no longer lets templates use the client's Consul token",
             "v1.10.0:client/allocrunner/taskrunner/template/template.go",
             "with ACLs, lets requests without a token read keys on clients");
+    public static final VersionFact VAULT_NEEDS_IDENTITIES = change(
+            NOMAD,
+            ">= 1.10",
+            "gets Vault tokens only by workload identities, and ignores policies in the block vault",
+            "v1.10.0:client/allocrunner/taskrunner/vault_hook.go",
+            "lets Vault trust Nomad's keys, and gives each task a role with its policies");
+    public static final VersionFact SIDECARS_GET_NO_TOKEN = change(
+            NOMAD,
+            ">= 1.10, < 2.0.4",
+            "gives a sidecar no Consul token without a workload identity",
+            "v1.10.0:client/allocrunner/taskrunner/envoy_bootstrap_hook.go",
+            "with ACLs and Connect, lets requests without a token write services on clients");
     public static final VersionFact TEMPLATES_MAY_USE_TOKEN = change(
             NOMAD,
             ">= 2.0.4",
@@ -259,6 +271,8 @@ public final class VersionFacts {
                     ""),
             IGNORES_OLD_DISCONNECT,
             TEMPLATES_SEND_NO_TOKEN,
+            VAULT_NEEDS_IDENTITIES,
+            SIDECARS_GET_NO_TOKEN,
             DYNAMIC_HOST_VOLUMES,
             DROPS_DRAINED_BATCH_WORK,
             SYSTEM_DEPLOYMENTS,

@@ -17,6 +17,9 @@ public record Versions(String consul, String nomad) {
 
     public static final Versions DEFAULT = new Versions("1.14.3", "1.6.3");
 
+    /** The version of Vault, for a cluster that has it and names no other. */
+    public static final String DEFAULT_VAULT = "1.13.2";
+
     /** @throws TopologyException if one is not a semantic version; whether it is available is not checked */
     public Versions {
         requireVersion(Agent.CONSUL, consul);
@@ -49,8 +52,12 @@ public record Versions(String consul, String nomad) {
 
     /** @throws TopologyException if it is not a semantic version */
     static void requireVersion(Agent agent, String version) {
-        if (!SEMANTIC_VERSION.matcher(requireNonNull(version, agent.label())).matches()) {
-            throw new TopologyException("versions." + agent.label(), "a version such as 1.14.3", "\"" + version + "\"");
+        requireVersion(agent.label(), version);
+    }
+
+    static void requireVersion(String program, String version) {
+        if (!SEMANTIC_VERSION.matcher(requireNonNull(version, program)).matches()) {
+            throw new TopologyException("versions." + program, "a version such as 1.14.3", "\"" + version + "\"");
         }
     }
 }

@@ -130,9 +130,12 @@ record Probe(Link link, Method method, int size) {
         Machine machine = cluster.machine(link.to());
         // Also updates its published ports, which change if another process restarts the machine.
         machine.isUp();
-        URI address = link.port() == Port.CONSUL_HTTPS
-                ? machine.consul()
-                : machine.nomad().orElseThrow();
+        URI address =
+                switch (link.port()) {
+                    case CONSUL_HTTPS -> machine.consul();
+                    case VAULT_HTTPS -> machine.vault();
+                    default -> machine.nomad().orElseThrow();
+                };
         boolean awaitsClose = method == Method.CLOSE;
         byte[] request = awaitsClose ? INVALID : tlsHello(size);
         long sent = cluster.timeline().nanos();

@@ -4,6 +4,7 @@ import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -113,6 +114,10 @@ public abstract class CliCommand implements Callable<Integer> {
         /** Like {@link CliCommand#wrong}. */
         public final ParameterException wrong(String problem) {
             return new ParameterException(command.commandLine(), problem);
+        }
+
+        protected final Map<String, String> environment() {
+            return command.commandLine().<CliCommand>getCommand().context.environment();
         }
 
         protected final boolean isGiven(String option) {

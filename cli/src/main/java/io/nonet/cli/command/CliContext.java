@@ -59,11 +59,11 @@ public record CliContext(
     }
 
     /**
-     * Builds the machine images of a cluster that Docker does not have yet. Does nothing if all nodes have the default versions, since the
+     * Builds the machine images of a cluster that Docker does not have yet. Does nothing if all nodes have the default versions and none runs Vault, since the
      * script {@code nonet} has built their image. With {@code --no-install} nothing is built.
      */
     public void buildNonDefaultImages(Topology topology) {
-        if (!topology.allVersions().equals(List.of(Versions.DEFAULT))
+        if ((topology.vault() || !topology.allVersions().equals(List.of(Versions.DEFAULT)))
                 && !"no".equals(environment.get("NONET_INSTALL"))) {
             engine.get().prepare(topology, terminal::say);
         }

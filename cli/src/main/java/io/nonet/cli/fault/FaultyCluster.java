@@ -298,14 +298,17 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         print("healed: " + HumanText.count(healed.faults(), "fault"));
         healed.leftovers().forEach(found -> print("also restored: " + found));
         sayRestarted(addresses);
-        if (cluster.topology().acl() && cluster.topology().hasConsul()) {
-            restoreTokens();
-        }
+        restoreTokens();
     }
 
     private void restoreTokens() {
         try {
-            cluster.consulSystem().restoreTokens();
+            if (cluster.topology().acl() && cluster.topology().hasConsul()) {
+                cluster.consulSystem().restoreTokens();
+            }
+            if (cluster.topology().vault()) {
+                cluster.vault().admitNomad();
+            }
         } catch (ClientException e) {
             say("Cannot check yet whether the agents' tokens exist: " + e.getMessage());
         }

@@ -8,6 +8,7 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.OpenFilesFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.chaos.SealFault;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
@@ -30,8 +31,8 @@ public final class ServiceCommands {
     private static final String NODE =
             "A node's name, leader:consul, leader:nomad, or datacenter:NAME for each of its nodes.";
     private static final String USUAL = " Default: consul for leader:consul and where Nomad does not run, else nomad.";
-    private static final String CAN_PAUSE = "consul, nomad or dockerd";
-    private static final String OR_MACHINE = "consul, nomad, dockerd, or machine for the whole node." + USUAL;
+    private static final String CAN_PAUSE = "consul, nomad, vault or dockerd";
+    private static final String OR_MACHINE = "consul, nomad, vault, dockerd, or machine for the whole node." + USUAL;
 
     private ServiceCommands() {}
 
@@ -248,6 +249,20 @@ public final class ServiceCommands {
         }
     }
 
+    @Command(
+            name = "seal",
+            header = "Seal Vault until it is healed.",
+            description =
+                    "Vault keeps running, but gives no token and no secret. New tasks feel that at once, running ones only after minutes.",
+            footer = {"  ./nonet seal --for 60s"})
+    public static final class Seal extends FaultCommand {
+        @Override
+        List<Fault> faults(FaultyCluster cluster) {
+            return List.of(
+                    new SealFault(cluster.cluster().vault().machine().node().name()));
+        }
+    }
+
     public static Fault kill(NodeSpec target, @Nullable String service) {
         return serviceOrMachine(target, service, Action.KILL);
     }
@@ -261,7 +276,8 @@ public final class ServiceCommands {
         if ("machine".equals(word)) {
             return new MachineFault(target.name());
         }
-        return new ProcessFault(target.name(), service(target, word, "consul, nomad, dockerd or machine"), action);
+        return new ProcessFault(
+                target.name(), service(target, word, "consul, nomad, vault, dockerd or machine"), action);
     }
 
     /**

@@ -21,11 +21,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Stack;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -79,6 +84,32 @@ public final class TopologyOptions extends CommandOptions {
             description = "Let nothing leave the cluster's network, and look up no name outside of it.")
     private boolean offline;
 
+    @Option(names = "--connect", description = "Turn on Consul's service mesh, for sidecars and gateways.")
+    private boolean connect;
+
+    @Option(
+            names = "--vault",
+            arity = "0..1",
+            paramLabel = "VERSION",
+            preprocessor = OptionalVersion.class,
+            description = "Add a Vault server. Default version: as in the topology file, else " + Versions.DEFAULT_VAULT
+                    + ".")
+    private @Nullable String vault;
+
+    /** Keeps an option from taking the job file or the scenario after it for its version. */
+    static final class OptionalVersion implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's type
+        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            boolean hasVersion = "=".equals(info.get("separator"))
+                    || (!words.isEmpty() && words.peek().matches("v?\\d+\\.\\d[^/]*"));
+            if (!hasVersion) {
+                words.push("");
+            }
+            return false;
+        }
+    }
+
     @Option(
             names = "--consul",
             paramLabel = "[WHERE=]VERSION",
@@ -93,7 +124,7 @@ public final class TopologyOptions extends CommandOptions {
     @Option(
             names = "--binaries",
             paramLabel = "DIR",
-            description = "A folder with your own consul program, nomad program or both, built for Linux.")
+            description = "A folder with your own programs, built for Linux: any of consul, nomad, and vault or bao.")
     private @Nullable String binaries;
 
     private boolean isRead;
@@ -129,6 +160,12 @@ public final class TopologyOptions extends CommandOptions {
         }
         if (offline) {
             words.add("--offline");
+        }
+        if (connect) {
+            words.add("--connect");
+        }
+        if (vault != null) {
+            words.add(vault.isEmpty() ? "--vault" : "--vault=" + vault);
         }
         return words;
     }
@@ -240,7 +277,7 @@ public final class TopologyOptions extends CommandOptions {
             throw wrong("--consul: expected without --no-consul");
         }
         TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !noConsul);
-        return usable(withOptions((layout == null ? builder : builder.layout(layout)).build()));
+        return usable(withOptions((layout == null ? builder : builder.layout(layout)).build()), context);
     }
 
     /**
@@ -259,7 +296,7 @@ public final class TopologyOptions extends CommandOptions {
      */
     public Topology applyTo(Topology needed, CliContext context) {
         return usable(
-                withOptions(read(context).map(found -> withFile(needed, found)).orElse(needed)));
+                withOptions(read(context).map(found -> withFile(needed, found)).orElse(needed)), context);
     }
 
     /**
@@ -272,6 +309,10 @@ public final class TopologyOptions extends CommandOptions {
         List<String> words = new ArrayList<>(noConfig ? List.of(CliCommand.NO_CONFIG) : List.of());
         file.ifPresent(found -> words.addAll(List.of("--config", found.path().toString())));
         words.addAll(shapeWords());
+        if (launched.vault() && ownVault().isPresent()) {
+            words.removeIf(word -> word.startsWith("--vault"));
+            words.add("--vault=" + launched.vaultVersion());
+        }
         for (Agent agent : launched.agents()) {
             words.addAll(words(agent, file.isPresent() ? versions(agent, launched) : versions(agent)));
         }
@@ -302,7 +343,10 @@ public final class TopologyOptions extends CommandOptions {
     private Optional<ReadFile> read(CliContext context) {
         if (!isRead) {
             file = readFile(context);
-            own = binaries().map(folder -> buildOwnImage(Path.of(folder), context));
+            own = binaries()
+                    .filter(any ->
+                            ownVault().isEmpty() || Stream.of(Agent.values()).anyMatch(this::hasOwnProgram))
+                    .map(folder -> buildOwnImage(Path.of(folder), context));
             isRead = true;
         }
         return file;
@@ -383,6 +427,9 @@ public final class TopologyOptions extends CommandOptions {
                 .acl(needed.acl() || source.acl())
                 .plainApi(needed.plainApi() || source.plainApi())
                 .offline(needed.offline() || source.offline())
+                .connect(needed.connect() || source.connect())
+                .vault(needed.vault() || source.vault())
+                .vaultVersion(source.vaultVersion())
                 .configuration(source.configuration().toArray(ConfigurationFile[]::new))
                 .build();
         for (Agent agent : Agent.values()) {
@@ -417,6 +464,9 @@ public final class TopologyOptions extends CommandOptions {
                 .acl(topology.acl() || acl)
                 .plainApi(topology.plainApi() || plainApi)
                 .offline(topology.offline() || offline)
+                .connect(topology.connect() || connect)
+                .vault(topology.vault() || vault != null)
+                .vaultVersion(vault == null || vault.isEmpty() ? topology.vaultVersion() : vault)
                 .build();
         for (Agent agent : Agent.values()) {
             for (String asked : versions(agent)) {
@@ -430,8 +480,25 @@ public final class TopologyOptions extends CommandOptions {
         return changed;
     }
 
-    private static Topology usable(Topology topology) {
+    private Topology usable(Topology topology, CliContext context) {
         VersionCheck.requireUsable(topology);
-        return topology;
+        return withOwnVault(topology, context);
+    }
+
+    /** The same cluster with the program in {@code --binaries}, if it has Vault and there is one. */
+    public Topology withOwnVault(Topology topology, CliContext context) {
+        return ownVault()
+                .filter(any -> topology.vault())
+                .map(program -> topology.toBuilder()
+                        .vaultVersion(context.engine().get().prepareVault(program, context.terminal()::say))
+                        .build())
+                .orElse(topology);
+    }
+
+    private Optional<Path> ownVault() {
+        return binaries().stream()
+                .flatMap(folder -> Stream.of(Path.of(folder, "vault"), Path.of(folder, "bao")))
+                .filter(Files::isRegularFile)
+                .findFirst();
     }
 }

@@ -42,7 +42,10 @@ final class UserCheck implements JobCheck {
         // Each time: a machine has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
         // Those that this cluster does not need would lead to the user's own.
-        shell.environment().keySet().removeAll(TargetAgents.VARIABLES);
+        shell.environment()
+                .keySet()
+                .removeAll(TargetAgents.replacedIn(
+                        shell.environment(), cluster.topology().vault()));
         shell.environment().putAll(agents.addresses().variables(cluster));
         // Last: the user may have installed other versions.
         programs(cluster, agents).forEach(folder -> shell.environment()

@@ -82,8 +82,9 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
                         DownloadedPrograms.from(context.environment()).hashicorp()));
         boolean onDocker = !context.isOnDigitalOcean(cluster.name());
         try {
-            return Optional.of(binaries.working(
-                    versions, onDocker, warning -> context.terminal().say("nonet: " + warning)));
+            Path folder = binaries.working(
+                    versions, onDocker, warning -> context.terminal().say("nonet: " + warning));
+            return Optional.of(topology.vault() ? binaries.withVault(folder, topology, onDocker, context) : folder);
         } catch (EnvironmentUnusableException e) {
             // For a cluster on DigitalOcean this computer need not have Docker or the machine image.
             if (onDocker && binaries.imageRunsHere(versions)) {
@@ -92,6 +93,36 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
             context.terminal().say("nonet: cannot add consul and nomad to PATH. " + e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** A folder with the programs of this one and {@code vault}; the same one if that is not to be had for this computer. */
+    private Path withVault(Path folder, Topology topology, boolean onDocker, CliContext context) {
+        String version = topology.vaultVersion();
+        Path more = folder.resolve("vault-" + version);
+        Path program = more.resolve("vault");
+        try {
+            if (!Files.isExecutable(program) && onDocker && imageRunsHere(topology.versions())) {
+                context.engine().get().copyVault(version, program);
+            } else if (!Files.isExecutable(program)) {
+                releases.download("vault", version, platform, program);
+            }
+            for (Agent agent : Agent.values()) {
+                if (Files.exists(folder.resolve(agent.label()))) {
+                    writeScript(more, agent.label(), calling(folder.resolve(agent.label())));
+                }
+            }
+            return more;
+        } catch (IOException | EnvironmentUnusableException e) {
+            context.terminal()
+                    .say("nonet: cannot add vault to PATH; use your own, or nonet exec "
+                            + topology.vaultNode().orElseThrow().name() + " -- vault. "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            return folder;
+        }
+    }
+
+    private static String calling(Path program) {
+        return "#!/bin/sh\nexec " + HumanText.quote(program.toString()) + " \"$@\"\n";
     }
 
     /**
@@ -113,8 +144,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
             }
             for (Agent agent : Agent.values()) {
                 String version = versions.of(agent);
-                String script = "#!/bin/sh\nexec "
-                        + HumanText.quote(folder.resolve(agent.label()).toString()) + " \"$@\"\n";
+                String script = calling(folder.resolve(agent.label()));
                 if (failures.containsKey(agent)) {
                     String problem = agent.label() + " " + version + " for " + platform
                             + " does not start on this computer: " + failures.get(agent) + ".";
@@ -238,6 +268,12 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
         @Override
         public void copy(Versions versions, String path, Path target) {
             engine.copyFromImage(versions, path, target);
+        }
+
+        @Override
+        public void copyVault(Topology topology, Path target) {
+            engine.prepare(topology, line -> {});
+            engine.copyVault(topology.vaultVersion(), target);
         }
     }
 }

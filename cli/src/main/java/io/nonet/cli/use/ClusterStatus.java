@@ -46,9 +46,14 @@ import java.util.stream.Collectors;
  * @param problems why the cluster is not ready, one sentence each
  * @param nodes all nodes, in the topology's order
  * @param expires when the certificates expire; empty if unknown
+ * @param vault empty if the cluster has none, or its machine is down
  */
 public record ClusterStatus(
-        Topology topology, List<String> problems, List<NodeStatus> nodes, Optional<Instant> expires) {
+        Topology topology,
+        List<String> problems,
+        List<NodeStatus> nodes,
+        Optional<Instant> expires,
+        Optional<AgentStatus> vault) {
     private static final String UNKNOWN = "unknown";
     private static final String SILENT = "no answer";
     /** The statuses of working agents: of a member of the gossip pool, and of a Nomad client. */
@@ -125,7 +130,25 @@ public record ClusterStatus(
             }
         }
         return new ClusterStatus(
-                cluster.topology(), problems, nodes, found.lease().map(Lease::expires));
+                cluster.topology(),
+                problems,
+                nodes,
+                found.lease().map(Lease::expires),
+                vault(cluster, up, hasCertificate));
+    }
+
+    private static Optional<AgentStatus> vault(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
+        return cluster.topology()
+                .vaultNode()
+                .filter(up::contains)
+                .map(node -> new AgentStatus(
+                        cluster.machine(node).vault(),
+                        false,
+                        hasCertificate ? cluster.vault().status() : UNKNOWN));
+    }
+
+    private String vaultStatus() {
+        return vault.map(AgentStatus::status).orElse("down");
     }
 
     private static boolean hasSilentAgent(NodeStatus node) {
@@ -172,7 +195,12 @@ public record ClusterStatus(
     /** The status of a cluster that has just become ready, so all its machines are up. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
         List<NodeStatus> nodes = nodes(cluster, cluster.topology().nodes(), true);
-        return new ClusterStatus(cluster.topology(), List.of(), nodes, Optional.of(expires));
+        return new ClusterStatus(
+                cluster.topology(),
+                List.of(),
+                nodes,
+                Optional.of(expires),
+                vault(cluster, cluster.topology().nodes(), true));
     }
 
     /** The status of all nodes of a cluster. */
@@ -338,6 +366,15 @@ public record ClusterStatus(
         if (topology.offline()) {
             lines.add("Offline: the nodes and their tasks reach only each other.");
         }
+        if (topology.connect()) {
+            lines.add("Connect is on: jobs can have sidecars and gateways.");
+        }
+        topology.vaultNode()
+                .ifPresent(node ->
+                        lines.add("Vault " + topology.vaultVersion() + " on " + node.name() + ": " + vaultStatus()
+                                + vault.filter(any -> !throughSsh)
+                                        .map(found -> ", at " + found.url())
+                                        .orElse("") + "; nonet env sets its root token."));
         lines.add("Versions: " + HumanText.versions(topology) + ".");
         lines.add("Cluster " + name() + (ready() ? " is ready" : " is not ready")
                 + expires.map(end -> "; it " + HumanText.expiry(end, now)).orElse("")
@@ -353,6 +390,7 @@ public record ClusterStatus(
      * {"cluster": "nonet", "ready": true, "problems": [], "expires": "2030-01-01T00:00:00Z" or null,
      *  "versions": {"consul": "1.14.3", "nomad": "1.4.3, nomad-server=1.6.1"},
      *  "acl": false, "plainApi": false, "offline": false, "datacenters": {"dc1": ["consul-0", …]},
+     *  "connect": false, "vault": {"node": "nomad-server-0", "version": "1.13.2", "status": "active", "url": "https://…"} or null,
      *  "nodes": [{"name": "consul-0", "role": "consul-server", "runs": ["consul-server"], "address": "10.83.7.11", "up": true,
      *             "consul": {"url": "https://127.0.0.1:32801", "leader": true, "status": "alive"},
      *             "nomad": the same, or null where none runs or the machine is down}]}
@@ -365,6 +403,12 @@ public record ClusterStatus(
         json.put("expires", expires.map(Instant::toString).orElse(null));
         topology.versionsByAgent().forEach(json.putObject("versions")::put);
         json.put("acl", topology.acl()).put("plainApi", topology.plainApi()).put("offline", topology.offline());
+        json.put("connect", topology.connect()).putNull("vault");
+        topology.vaultNode().ifPresent(node -> json.putObject("vault")
+                .put("node", node.name())
+                .put("version", topology.vaultVersion())
+                .put("status", vaultStatus())
+                .put("url", vault.map(found -> found.url().toString()).orElse(null)));
         ObjectNode datacenters = json.putObject("datacenters");
         for (String datacenter : topology.datacenters()) {
             topology.nodesIn(datacenter).stream().map(NodeSpec::name).forEach(datacenters.putArray(datacenter)::add);

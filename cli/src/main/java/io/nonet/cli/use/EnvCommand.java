@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
                     + " and a PATH with both programs in the cluster's versions. The programs come from the machine"
                     + " image, or from HashiCorp if those do not run on this computer. One that does not start here is"
                     + " replaced by the nodes' program, in a container.",
-            "With ACLs they include the operator's tokens, so keep the output out of logs.",
+            "With Vault it does the same for the vault command. With ACLs or Vault they include the operator's tokens, so keep the output out of logs.",
             "The commands connect to a Consul server and a Nomad server that follow their leaders, or to"
                     + " the agents of one node. If a fault cuts those off, run it again.",
             "On DigitalOcean they connect through SSH tunnels, which a background process keeps open"
@@ -57,17 +57,18 @@ public final class EnvCommand extends ClusterCommand {
     public Integer call() {
         Path programs = AgentBinaries.cache(context);
         String searchPath = context.environment().getOrDefault("PATH", "");
-        terminal.printRaw(format.render(unset ? undo(programs, searchPath) : connect(), searchPath));
+        terminal.printRaw(
+                format.render(unset ? undo(programs, searchPath, context.environment()) : connect(), searchPath));
         return ExitCode.OK;
     }
 
     /** The change that unsets all variables, and removes folders below {@code programs} from PATH. */
-    static Change undo(Path programs, String searchPath) {
+    static Change undo(Path programs, String searchPath, Map<String, String> environment) {
         String rest = Arrays.stream(searchPath.split(File.pathSeparator, -1))
                 .filter(entry -> entry.isEmpty() || !Path.of(entry).startsWith(programs))
                 .collect(Collectors.joining(File.pathSeparator));
         Map<String, String> variables = rest.equals(searchPath) ? Map.of() : Map.of("PATH", rest);
-        return new Change(variables, TargetAgents.VARIABLES, Optional.empty());
+        return new Change(variables, TargetAgents.replacedIn(environment, false), Optional.empty());
     }
 
     /** The change that connects the shell to the cluster. */
@@ -77,7 +78,11 @@ public final class EnvCommand extends ClusterCommand {
         cluster.directory().read();
         TargetAgents agents = TargetAgents.of(cluster, node);
         Map<String, String> variables = agents.lastingAddresses(context, name()).variables(cluster);
-        return new Change(variables, TargetAgents.VARIABLES, AgentBinaries.folder(context, cluster, agents));
+        return new Change(
+                variables,
+                TargetAgents.replacedIn(
+                        context.environment(), cluster.topology().vault()),
+                AgentBinaries.folder(context, cluster, agents));
     }
 
     /**

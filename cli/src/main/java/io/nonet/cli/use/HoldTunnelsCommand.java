@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -64,16 +65,20 @@ public final class HoldTunnelsCommand extends ClusterCommand {
     @Option(names = "--nomad", paramLabel = "NODE", description = "Open a tunnel to the Nomad agent of this node.")
     private @Nullable String nomad;
 
+    @Option(names = "--vault", paramLabel = "NODE", description = "Open a tunnel to Vault on this node.")
+    private @Nullable String vault;
+
     @Override
     public Integer call() throws InterruptedException {
         Cluster cluster = context.open(name());
         TargetAgents agents = new TargetAgents(
                 Optional.ofNullable(consul).map(cluster::machine),
-                Optional.ofNullable(nomad).map(cluster::machine));
+                Optional.ofNullable(nomad).map(cluster::machine),
+                Optional.ofNullable(vault).map(cluster::machine));
         TunnelFile file = file(context, name(), agents);
         agents.requireUp();
         TargetAgents.AgentAddresses written = agents.addresses();
-        file.write(written.consul(), written.nomad());
+        file.write(written.consul(), written.nomad(), written.vault());
         CountDownLatch never = new CountDownLatch(1);
         for (int poll = 1; isOurs(file) && !never.await(POLL_SECONDS, TimeUnit.SECONDS); poll++) {
             if (poll % POLLS_PER_SESSION_CHECK == 0) {
@@ -81,7 +86,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
                 // Restores lost sessions, on the same local ports unless another program has taken them.
                 TargetAgents.AgentAddresses now = agents.addresses();
                 if (now.areReachable() && !now.equals(written)) {
-                    file.write(now.consul(), now.nomad());
+                    file.write(now.consul(), now.nomad(), now.vault());
                     written = now;
                 }
             }
@@ -121,7 +126,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
                 lock.lock();
                 Optional<TunnelFile.Tunnels> known = file.read().filter(TunnelFile.Tunnels::areOpen);
                 TunnelFile.Tunnels tunnels = known.isPresent() ? known.get() : start(context, cluster, agents, file);
-                return new TargetAgents.AgentAddresses(agents, tunnels.consul(), tunnels.nomad());
+                return new TargetAgents.AgentAddresses(agents, tunnels.consul(), tunnels.nomad(), tunnels.vault());
             }
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
@@ -150,6 +155,9 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         agents.nomad()
                 .ifPresent(machine ->
                         command.addAll(List.of("--nomad", machine.node().name())));
+        agents.vault()
+                .ifPresent(machine ->
+                        command.addAll(List.of("--vault", machine.node().name())));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(context.workingDirectory().toFile())
                 .redirectInput(Path.of("/dev/null").toFile())
@@ -183,19 +191,20 @@ public final class HoldTunnelsCommand extends ClusterCommand {
          * @param process the id of the process that keeps them open
          * @param started when that process started; another process may get the same id later
          */
-        record Tunnels(long process, Instant started, Optional<URI> consul, Optional<URI> nomad) {
+        record Tunnels(long process, Instant started, Optional<URI> consul, Optional<URI> nomad, Optional<URI> vault) {
             boolean areOpen() {
                 return new Owner(Owner.current().host(), process, started.toEpochMilli()).isAlive();
             }
         }
 
-        void write(Optional<URI> consul, Optional<URI> nomad) {
+        void write(Optional<URI> consul, Optional<URI> nomad, Optional<URI> vault) {
             Owner self = Owner.current();
             ObjectNode json = JSON.createObjectNode()
                     .put("process", self.process())
                     .put("started", Instant.ofEpochMilli(self.startedMillis()).toString());
             consul.ifPresent(uri -> json.put("consul", uri.toString()));
             nomad.ifPresent(uri -> json.put("nomad", uri.toString()));
+            vault.ifPresent(uri -> json.put("vault", uri.toString()));
             try {
                 OwnerOnly.replace(path, ".part", json.toString().getBytes(UTF_8));
             } catch (IOException e) {
@@ -207,15 +216,14 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         Optional<Tunnels> read() {
             try {
                 JsonNode json = JSON.readTree(Files.readString(path));
+                Function<String, Optional<URI>> address =
+                        name -> json.optional(name).map(JsonNode::asText).map(URI::create);
                 return Optional.of(new Tunnels(
                         json.required("process").longValue(),
                         Instant.parse(json.required("started").asText()),
-                        Optional.ofNullable(json.get("consul"))
-                                .map(JsonNode::asText)
-                                .map(URI::create),
-                        Optional.ofNullable(json.get("nomad"))
-                                .map(JsonNode::asText)
-                                .map(URI::create)));
+                        address.apply("consul"),
+                        address.apply("nomad"),
+                        address.apply("vault")));
             } catch (IOException | IllegalArgumentException | DateTimeException e) {
                 return Optional.empty();
             }

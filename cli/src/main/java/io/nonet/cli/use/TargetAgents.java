@@ -24,8 +24,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param consul empty if the cluster has no Consul
  * @param nomad empty if there is no Nomad agent to connect to
+ * @param vault empty if the cluster has no Vault, or its machine is down
  */
-public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
+public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Optional<Machine> vault) {
+    /** Those that decide where {@code vault} and {@code bao} connect. A cluster without Vault leaves the user's own as they are. */
+    private static final List<String> OF_VAULT = Stream.of("VAULT_", "BAO_")
+            .flatMap(prefix -> Stream.of("ADDR", "CACERT", "TOKEN", "NAMESPACE", "TLS_SERVER_NAME", "AGENT_ADDR")
+                    .map(prefix::concat))
+            .toList();
     /** All variables that {@code nonet env} sets except PATH, in the order in which it prints them. */
     public static final List<String> VARIABLES = List.of(
             "CONSUL_HTTP_ADDR",
@@ -41,8 +47,15 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
             "NOMAD_TLS_SERVER_NAME",
             "NOMAD_TOKEN");
 
+    /** The variables of an environment that Nonet sets or unsets: also Vault's if the cluster has one, or they lead to an earlier cluster's. */
+    public static List<String> replacedIn(Map<String, String> environment, boolean hasVault) {
+        return hasVault || environment.getOrDefault("VAULT_CACERT", "").contains("/.nonet/")
+                ? Stream.concat(VARIABLES.stream(), OF_VAULT.stream()).toList()
+                : VARIABLES;
+    }
+
     /** The local addresses of the agents, such as {@code https://127.0.0.1:32801}. Port 1 stands for an agent that cannot be reached. */
-    public record AgentAddresses(TargetAgents agents, Optional<URI> consul, Optional<URI> nomad) {
+    public record AgentAddresses(TargetAgents agents, Optional<URI> consul, Optional<URI> nomad, Optional<URI> vault) {
         boolean areReachable() {
             return Stream.concat(consul.stream(), nomad.stream()).allMatch(uri -> uri.getPort() > 1);
         }
@@ -52,7 +65,13 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
          * {@link #VARIABLES}. Only those of agents that there are. With ACLs they include the operator's tokens.
          */
         public Map<String, String> variables(Cluster cluster) {
-            return variables(cluster.topology(), cluster.directory(), cluster::operatorToken);
+            Map<String, String> values = variables(cluster.topology(), cluster.directory(), cluster::operatorToken);
+            vault.ifPresent(uri -> {
+                values.put("VAULT_ADDR", uri.toString());
+                values.put("VAULT_CACERT", cluster.directory().ca().toString());
+                values.put("VAULT_TOKEN", cluster.vault().token());
+            });
+            return values;
         }
 
         Map<String, String> variables(
@@ -90,17 +109,21 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
      * @throws MachineException if the node's machine is gone, or if all servers are down
      */
     public static TargetAgents of(Cluster cluster, @Nullable String node) {
+        Optional<Machine> vault =
+                cluster.topology().vaultNode().flatMap(cluster::findMachine).filter(Machine::isUp);
         if (node == null) {
             return new TargetAgents(
                     cluster.topology().hasConsul()
                             ? Optional.of(server(cluster, cluster.consulSystem()))
                             : Optional.empty(),
-                    Optional.of(server(cluster, cluster.nomadSystem())));
+                    Optional.of(server(cluster, cluster.nomadSystem())),
+                    vault);
         }
         Machine machine = cluster.machine(node);
         return new TargetAgents(
                 Optional.of(machine).filter(found -> found.node().runs(Agent.CONSUL)),
-                Optional.of(machine).filter(found -> found.node().runs(Agent.NOMAD)));
+                Optional.of(machine).filter(found -> found.node().runs(Agent.NOMAD)),
+                vault);
     }
 
     private static Machine server(Cluster cluster, AgentSystem system) {
@@ -119,7 +142,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
 
     /** That of Consul first. */
     List<Machine> machines() {
-        return Stream.concat(consul.stream(), nomad.stream()).toList();
+        return Stream.of(consul, nomad, vault).flatMap(Optional::stream).toList();
     }
 
     /** Throws a {@link MachineException} if a machine is down. */
@@ -134,7 +157,8 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad) {
 
     /** The agents' local addresses. On DigitalOcean they are valid only until this process ends. */
     public AgentAddresses addresses() {
-        return new AgentAddresses(this, consul.map(Machine::consul), nomad.flatMap(Machine::nomad));
+        return new AgentAddresses(
+                this, consul.map(Machine::consul), nomad.flatMap(Machine::nomad), vault.map(Machine::vault));
     }
 
     /** The agents' local addresses, valid even after this process has ended. */

@@ -30,7 +30,7 @@ class ServiceCommandsTest {
     @Test
     void unknownServiceListsTheAcceptedOnes() {
         assertThatThrownBy(() -> ServiceCommands.pause(SERVER, "machine"))
-                .hasMessage("service: expected consul, nomad or dockerd, found machine");
+                .hasMessage("service: expected consul, nomad, vault or dockerd, found machine");
     }
 
     @Test

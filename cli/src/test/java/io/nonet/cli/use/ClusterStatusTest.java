@@ -125,7 +125,8 @@ class ClusterStatusTest {
                                 false,
                                 Optional.empty(),
                                 Optional.empty())),
-                Optional.of(NOW.plusSeconds(3600)));
+                Optional.of(NOW.plusSeconds(3600)),
+                Optional.empty());
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {

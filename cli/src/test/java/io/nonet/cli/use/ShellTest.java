@@ -39,7 +39,7 @@ class ShellTest {
 
     @Test
     void posixShellUnsetsVariables() throws Exception {
-        Change change = EnvCommand.undo(Path.of("/cache/bin"), "/cache/bin/x:/bin");
+        Change change = EnvCommand.undo(Path.of("/cache/bin"), "/cache/bin/x:/bin", Map.of());
 
         assertThat(evaluated(
                         "",

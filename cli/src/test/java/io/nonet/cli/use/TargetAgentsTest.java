@@ -49,7 +49,7 @@ class TargetAgentsTest {
     }
 
     private static Map<String, String> variables(String consul, Optional<String> nomad) {
-        return new TargetAgents(Optional.of(machine(consul)), nomad.map(TargetAgentsTest::machine))
+        return new TargetAgents(Optional.of(machine(consul)), nomad.map(TargetAgentsTest::machine), Optional.empty())
                 .addresses()
                 .variables(TOPOLOGY, new ClusterDirectory(Path.of("/w")), agent -> Optional.of("of-" + agent.label()));
     }

@@ -24,7 +24,7 @@ class TunnelFileTest {
     void describesTheTunnelsOfARunningProcess() throws Exception {
         TunnelFile file = new TunnelFile(folder.resolve("consul-0.json"));
 
-        file.write(CONSUL, Optional.of(NOMAD));
+        file.write(CONSUL, Optional.of(NOMAD), Optional.empty());
 
         assertThat(file.read()).hasValueSatisfying(tunnels -> {
             assertThat(tunnels.consul()).isEqualTo(CONSUL);
@@ -39,11 +39,11 @@ class TunnelFileTest {
     @Test
     void ignoresAnotherProcessWithTheSameId() {
         TunnelFile file = new TunnelFile(folder.resolve("consul-0.json"));
-        file.write(CONSUL, Optional.empty());
+        file.write(CONSUL, Optional.empty(), Optional.empty());
         TunnelFile.Tunnels told = file.read().orElseThrow();
 
-        TunnelFile.Tunnels earlier =
-                new TunnelFile.Tunnels(told.process(), told.started().minusSeconds(60), CONSUL, Optional.empty());
+        TunnelFile.Tunnels earlier = new TunnelFile.Tunnels(
+                told.process(), told.started().minusSeconds(60), CONSUL, Optional.empty(), Optional.empty());
 
         assertThat(told.nomad()).isEmpty();
         assertThat(earlier.areOpen()).isFalse();
@@ -55,7 +55,7 @@ class TunnelFileTest {
         ended.waitFor();
 
         Instant started = ended.toHandle().info().startInstant().orElse(Instant.EPOCH);
-        assertThat(new TunnelFile.Tunnels(ended.pid(), started, CONSUL, Optional.empty()).areOpen())
+        assertThat(new TunnelFile.Tunnels(ended.pid(), started, CONSUL, Optional.empty(), Optional.empty()).areOpen())
                 .isFalse();
     }
 
@@ -79,7 +79,8 @@ class TunnelFileTest {
                         29655,
                         Instant.parse("2026-12-18T03:34:47.480Z"),
                         Optional.of(URI.create("https://127.0.0.1:40001")),
-                        Optional.of(URI.create("https://127.0.0.1:40002"))));
+                        Optional.of(URI.create("https://127.0.0.1:40002")),
+                        Optional.empty()));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -53,8 +54,9 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Progra
     public void install(SshMachine machine, Topology topology) {
         Versions versions = topology.versions(machine.node());
         String nomad = machine.node().role().runsNomad() ? versions.nomad() : "";
-        List<String> arguments =
-                List.of(versions.consul(), nomad, toxiproxyVersion(), hashicorp.toString(), toxiproxy.toString());
+        String vault = topology.vaultNode().equals(Optional.of(machine.node())) ? topology.vaultVersion() : "";
+        List<String> arguments = List.of(
+                versions.consul(), nomad, toxiproxyVersion(), hashicorp.toString(), toxiproxy.toString(), vault);
         MachineSetUp.step(machine, "download the agents", LIMIT, MachineSetUp.text("download.sh"), arguments);
     }
 

@@ -7,6 +7,7 @@ import io.nonet.digitalocean.ssh.SshMachine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -36,19 +39,24 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
             archive(Agent.CONSUL, versions);
             archive(Agent.NOMAD, versions);
         }
+        if (topology.vault()) {
+            vaultArchive(topology);
+        }
     }
 
     @Override
     public void install(SshMachine machine, Topology topology) {
         Versions versions = topology.versions(machine.node());
-        send(machine, Agent.CONSUL, versions);
+        send(machine, archive(Agent.CONSUL, versions));
         if (machine.node().role().runsNomad()) {
-            send(machine, Agent.NOMAD, versions);
+            send(machine, archive(Agent.NOMAD, versions));
+        }
+        if (topology.vaultNode().equals(Optional.of(machine.node()))) {
+            send(machine, vaultArchive(topology));
         }
     }
 
-    private void send(SshMachine machine, Agent agent, Versions versions) {
-        Path archive = archive(agent, versions);
+    private static void send(SshMachine machine, Path archive) {
         try (InputStream in = Files.newInputStream(archive)) {
             String unpack = "exec tar --extract --gzip --no-overwrite-dir --directory=/";
             MachineSetUp.step(machine, "send the agents", LIMIT, unpack, List.of(), in);
@@ -57,15 +65,30 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         }
     }
 
-    /** An archive with an agent's programs; makes it if it is not in the cache. */
-    private synchronized Path archive(Agent agent, Versions versions) {
-        String id = source.id(versions).replaceFirst("^sha256:", "");
-        Path archive = folder.resolve(agent.label() + "-" + id + ".tar.gz");
+    /** An archive with an agent's programs. Toxiproxy goes with Consul, which every node has. */
+    private Path archive(Agent agent, Versions versions) {
+        String agentPath = "/opt/" + agent.label() + "/" + versions.of(agent) + "/" + agent.label();
+        return archive(
+                agent.label() + "-" + source.id(versions).replaceFirst("^sha256:", ""),
+                agent == Agent.CONSUL ? List.of(agentPath, "/usr/local/bin/toxiproxy-server") : List.of(agentPath),
+                (path, target) -> source.copy(versions, path, target));
+    }
+
+    private Path vaultArchive(Topology topology) {
+        return archive(
+                "vault-" + topology.vaultVersion(),
+                List.of(VaultServer.PROGRAM),
+                (path, target) -> source.copyVault(topology, target));
+    }
+
+    /** An archive with programs at these paths; makes it if it is not in the cache. */
+    private synchronized Path archive(String name, List<String> paths, BiConsumer<String, Path> copy) {
+        Path archive = folder.resolve(name + ".tar.gz");
         if (Files.exists(archive)) {
             return archive;
         }
         try (UnfinishedFile part = UnfinishedFile.in(folder)) {
-            pack(agent, versions, part.path());
+            pack(paths, copy, part.path());
             part.become(archive);
             return archive;
         } catch (IOException e) {
@@ -73,16 +96,12 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         }
     }
 
-    /** Packs an agent's programs with the paths that they have in the image. Toxiproxy goes with Consul, which every node has. */
-    private void pack(Agent agent, Versions versions, Path target) throws IOException {
-        String agentPath = "/opt/" + agent.label() + "/" + versions.of(agent) + "/" + agent.label();
-        List<String> paths =
-                agent == Agent.CONSUL ? List.of(agentPath, "/usr/local/bin/toxiproxy-server") : List.of(agentPath);
+    private void pack(List<String> paths, BiConsumer<String, Path> copy, Path target) throws IOException {
         try (UnfinishedFile program = UnfinishedFile.in(folder);
                 OutputStream out = Files.newOutputStream(target);
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out))) {
             for (String path : paths) {
-                source.copy(versions, path, program.path());
+                copy.accept(path, program.path());
                 TarArchiveEntry entry = new TarArchiveEntry(path.substring(1));
                 entry.setMode(EXECUTABLE);
                 entry.setSize(Files.size(program.path()));
@@ -108,5 +127,11 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
          * @throws io.nonet.cluster.EnvironmentUnusableException if there is no such image or file
          */
         void copy(Versions versions, String path, Path target);
+
+        /** The same for the program of a cluster's Vault. */
+        default void copyVault(Topology topology, Path target) {
+            throw new EnvironmentUnusableException(
+                    "This computer has no Vault to send.", "Let the machines download it.");
+        }
     }
 }

@@ -80,6 +80,11 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     }
 
     @Override
+    public URI vault() {
+        return agent(Port.VAULT_HTTPS);
+    }
+
+    @Override
     public URI toxiproxy() {
         return URI.create("http://127.0.0.1:" + forward(LOOPBACK, Port.TOXIPROXY_CONTROL.number()));
     }

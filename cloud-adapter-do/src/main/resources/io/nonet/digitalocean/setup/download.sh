@@ -1,6 +1,7 @@
 # Downloads the programs and checks them against their publishers' checksums.
 #
-# $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's
+# $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
+# $6 Vault's version or empty
 set -e
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -22,6 +23,10 @@ hashicorp() {
 }
 hashicorp consul "$1" "$4"
 [ -z "$2" ] || hashicorp nomad "$2" "$4"
+if [ -n "${6:-}" ]; then
+    hashicorp vault "$6" "$4"
+    ln -sf "$6/vault" /opt/vault/vault
+fi
 get "$5/v$3/checksums.txt" toxiproxy.sums
 get "$5/v$3/toxiproxy-server-linux-$machine" "toxiproxy-server-linux-$machine"
 check "toxiproxy-server-linux-$machine" toxiproxy.sums

@@ -96,6 +96,10 @@ public final class ConsulClient {
         return new ConsulOperator(api);
     }
 
+    public ConsulConnect connect() {
+        return new ConsulConnect(api);
+    }
+
     public Catalog catalog() {
         return new Catalog(api);
     }

@@ -1,5 +1,6 @@
 package io.nonet.client.nomad;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Member;
@@ -49,6 +50,16 @@ public final class NomadAgent {
     public AgentHealth health() {
         // 500 is Nomad's way to say unhealthy.
         return api.get("/v1/agent/health").acceptingJson(500).send().as(AgentHealth.class);
+    }
+
+    /** The JSON Web Keys by which others verify workload identities; needs Nomad 1.7 or later. */
+    public JsonNode signingKeys() {
+        return api.get("/.well-known/jwks.json").send().field("keys");
+    }
+
+    /** The configuration that the agent runs with, without its secrets. */
+    public JsonNode configuration() {
+        return api.get("/v1/agent/self").send().field("config");
     }
 
     private record Members(List<Member> members) {}

@@ -91,6 +91,7 @@ public final class TopologyFile {
             Consumer<String> reader = named -> builder.configuration(ConfigurationFile.read(agent, named, files));
             configuration.put(agent.label(), yaml.oneOrList(yaml.reference(reader), yaml.reference(reader)));
         }
+        versions.put("vault", yaml.text(builder::vaultVersion));
         Map<String, Value> prefixes = new LinkedHashMap<>();
         for (Role role : Role.values()) {
             prefixes.put(role.label(), yaml.text(prefix -> builder.namePrefix(role, prefix)));
@@ -114,6 +115,8 @@ public final class TopologyFile {
         keys.put("acl", yaml.truth(builder::acl));
         keys.put("plain-api", yaml.truth(builder::plainApi));
         keys.put("offline", yaml.truth(builder::offline));
+        keys.put("connect", yaml.truth(builder::connect));
+        keys.put("vault", yaml.truth(builder::vault));
         yaml.document(keys);
         try {
             counts.forEach(Runnable::run);

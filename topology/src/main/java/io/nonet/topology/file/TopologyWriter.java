@@ -48,6 +48,8 @@ final class TopologyWriter {
         flag(0, "acl", topology.acl());
         flag(0, "plain-api", topology.plainApi());
         flag(0, "offline", topology.offline());
+        flag(0, "connect", topology.connect());
+        flag(0, "vault", topology.vault());
         line(0, "versions", "");
         for (Agent agent : Agent.values()) {
             Stream<String> others = topology.nodeVersions().stream()
@@ -57,6 +59,9 @@ final class TopologyWriter {
                     1,
                     agent.label(),
                     list(Stream.concat(Stream.of(topology.versions().of(agent)), others)));
+        }
+        if (topology.vault() || !topology.vaultVersion().equals(usual.vaultVersion())) {
+            line(1, "vault", quoted(topology.vaultVersion()));
         }
         line(0, "groups", "");
         Map<String, Integer> numbers = new HashMap<>();

@@ -24,7 +24,10 @@ public final class Components {
             new DockerEngine(),
             new Resolver(),
             new PlainApi(),
-            new Offline());
+            new Offline(),
+            new Connect(),
+            new VaultServer(),
+            new VaultAccess());
 
     /** The name of Consul's agent in client mode, which is the only agent that is no {@link Role}. */
     public static final String CONSUL_CLIENT = "consul-client";

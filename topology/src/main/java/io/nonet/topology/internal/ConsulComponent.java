@@ -106,7 +106,8 @@ public abstract class ConsulComponent implements Component {
     public static void setVersionKeys(ObjectNode config, Versions versions) {
         ObjectNode ports = config.withObject("/ports");
         if (versions.hasGrpcTlsPort()) {
-            ports.put("grpc_tls", OFF);
+            // Nomad places a sidecar only where this port is open, though Envoy uses the other.
+            ports.put("grpc_tls", ports.path("grpc").asInt() == Connect.GRPC ? Connect.GRPC_TLS : OFF);
         } else {
             ports.remove("grpc_tls");
         }

@@ -27,7 +27,7 @@ final class ConsulServer extends ConsulComponent {
         ObjectNode config = files.configuration(NodeFiles.CONSUL);
         config.put("server", true);
         config.put("bootstrap_expect", files.topology.consulServers().size());
-        config.putObject("connect").put("enabled", false);
+        config.putObject("connect").put("enabled", files.topology.connect());
         if (files.topology.acl()) {
             config.withObject("/acl/tokens").put("initial_management", files.token(TokenNames.operator(Agent.CONSUL)));
             files.operatorToken(Agent.CONSUL, "CONSUL_HTTP_TOKEN");

@@ -3,13 +3,19 @@ package io.nonet.topology.internal;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The names of a cluster's ACL tokens, under which their secrets are kept. */
 public final class TokenNames {
     /** Of Consul: answers the DNS queries of tasks. */
     static final String DNS = "dns";
+
+    /** Of Vault: the operator's root token. */
+    public static final String VAULT_OPERATOR = "operator-vault";
+
+    /** Of Vault: lets Nomad's servers create tokens for tasks. */
+    public static final String NOMAD_IN_VAULT = "nomad-in-vault";
 
     private TokenNames() {}
 
@@ -28,13 +34,16 @@ public final class TokenNames {
         return "nonet-" + name;
     }
 
-    /** All tokens of a cluster; none without ACLs. */
+    /** All tokens of a cluster; none without ACLs and Vault. */
     public static List<String> all(Topology topology) {
-        return Stream.concat(
-                        topology.agents().stream()
-                                .filter(agent -> topology.acl())
-                                .map(TokenNames::operator),
-                        Components.consulTokens(topology).keySet().stream())
-                .toList();
+        List<String> names = new ArrayList<>();
+        if (topology.acl()) {
+            topology.agents().forEach(agent -> names.add(operator(agent)));
+        }
+        names.addAll(Components.consulTokens(topology).keySet());
+        if (topology.vault()) {
+            names.addAll(List.of(VAULT_OPERATOR, NOMAD_IN_VAULT));
+        }
+        return List.copyOf(names);
     }
 }

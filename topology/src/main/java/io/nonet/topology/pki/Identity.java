@@ -2,6 +2,11 @@ package io.nonet.topology.pki;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.IOException;
+import java.io.StringReader;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+
 /**
  * A certificate and its private key.
  *
@@ -18,5 +23,23 @@ public record Identity(String certificatePem, String privateKeyPem) {
     @Override
     public String toString() {
         return "Identity[certificatePem=" + certificatePem + ", privateKeyPem=(redacted)]";
+    }
+
+    /**
+     * One whose key may be in the older PEM formats of OpenSSL, too.
+     *
+     * @throws PkiException if it cannot be read
+     */
+    public static Identity withAnyKey(String certificatePem, String keyPem) {
+        try (PEMParser parser = new PEMParser(new StringReader(keyPem))) {
+            return new Identity(
+                    certificatePem,
+                    parser.readObject() instanceof PEMKeyPair pair
+                            ? SecretsIssuer.pem(
+                                    "PRIVATE KEY", pair.getPrivateKeyInfo().getEncoded())
+                            : keyPem);
+        } catch (IOException e) {
+            throw new PkiException("reading a private key", e);
+        }
     }
 }

@@ -174,7 +174,7 @@ public final class SecretsIssuer {
         return pem("CERTIFICATE", certificate.build(new EcdsaSigner()).getEncoded());
     }
 
-    private static String pem(String type, byte[] der) {
+    static String pem(String type, byte[] der) {
         String body = Base64.getMimeEncoder(PEM_LINE, new byte[] {'\n'}).encodeToString(der);
         return "-----BEGIN " + type + "-----\n" + body + "\n-----END " + type + "-----\n";
     }

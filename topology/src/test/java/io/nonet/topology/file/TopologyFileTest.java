@@ -198,7 +198,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",
@@ -218,7 +218,7 @@ class TopologyFileTest {
         assertRefused(
                 "versions:\n  consol: 1.14.3",
                 "2:3",
-                "versions: expected one of the keys consul, nomad, found consol; did you mean consul?");
+                "versions: expected one of the keys consul, nomad, vault, found consol; did you mean consul?");
         assertRefused(
                 "node-names:\n  client: worker",
                 "2:3",

@@ -1,0 +1,203 @@
+package io.nonet.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.ApiException;
+import io.nonet.client.ClientException;
+import io.nonet.client.Json;
+import io.nonet.client.MutualTls;
+import io.nonet.client.vault.VaultClient;
+import io.nonet.client.vault.VaultClient.State;
+import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.internal.VaultAccess;
+import io.nonet.topology.internal.VaultServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** The Vault server of a running cluster: its seal, Nomad's access to it, and its reset. Thread-safe. */
+public final class Vault {
+    private static final Duration TO_ANSWER = Duration.ofSeconds(2);
+    private static final Duration TO_OPEN = Duration.ofSeconds(30);
+    private static final String SERVER_POLICY = "nonet-nomad-server";
+    private static final String PERIOD = "72h";
+
+    private static final String SERVER_RULES = """
+            path "auth/token/create/%1$s" { capabilities = ["update"] }
+            path "auth/token/roles/%1$s" { capabilities = ["read"] }
+            path "auth/token/lookup" { capabilities = ["update"] }
+            path "auth/token/revoke-accessor" { capabilities = ["update"] }
+            """.formatted(VaultAccess.TOKEN_ROLE);
+
+    private final Cluster cluster;
+    private final NodeSpec node;
+    private final VaultClient anonymous;
+
+    Vault(Cluster cluster, NodeSpec node, MutualTls tls) {
+        this.cluster = cluster;
+        this.node = node;
+        this.anonymous = VaultClient.at(() -> cluster.machine(node).vault(), tls);
+    }
+
+    public Machine machine() {
+        return cluster.machine(node);
+    }
+
+    /** The operator's root token. */
+    public String token() {
+        return cluster.token(TokenNames.VAULT_OPERATOR);
+    }
+
+    /** A client with that token. */
+    public VaultClient client() {
+        return anonymous.withToken(token());
+    }
+
+    /** Empty if it does not answer. */
+    public Optional<State> state() {
+        // The first call may take a connection to an earlier process.
+        return ask().or(this::ask);
+    }
+
+    private Optional<State> ask() {
+        try {
+            return Optional.of(anonymous
+                    .withCallTimeout(machine().hostSpeed().stretch(TO_ANSWER))
+                    .state());
+        } catch (ClientException | MachineException e) {
+            return Optional.empty();
+        }
+    }
+
+    public boolean is(State state) {
+        return state().equals(Optional.of(state));
+    }
+
+    /** Its state in a word, such as {@code sealed}; or {@code no answer}. */
+    public String status() {
+        return state().map(state -> state.name().toLowerCase(Locale.ROOT)).orElse("no answer");
+    }
+
+    /** Unseals it with the key on its node. Safe to repeat. */
+    public void unseal() {
+        machine().run(TO_OPEN, "cannot unseal Vault", List.of(VaultServer.UNSEAL));
+    }
+
+    /** Initialises and unseals a new server, and replaces its root token by the one that was chosen beforehand. */
+    void initialize() {
+        JsonNode keys =
+                anonymous.withCallTimeout(TO_OPEN).write("sys/init", Map.of("secret_shares", 1, "secret_threshold", 1));
+        String request = Json.object().put("key", keys.at("/keys/0").asText()).toString();
+        machine().write(List.of(new MachineFile(VaultServer.UNSEAL_REQUEST, request, NodeFiles.SECRET)));
+        unseal();
+        try {
+            Awaitility.await("an active Vault")
+                    .pollDelay(Duration.ZERO)
+                    .atMost(TO_OPEN)
+                    .until(() -> is(State.ACTIVE));
+        } catch (ConditionTimeoutException e) {
+            throw new MachineException(
+                    node.name(),
+                    "Vault was unsealed, but is " + status() + ". " + Boot.endOfLog(machine(), Service.VAULT),
+                    e);
+        }
+        VaultClient first = anonymous.withToken(keys.path("root_token").asText());
+        first.write(
+                "auth/token/create",
+                Map.of("id", token(), "policies", List.of("root"), "no_parent", true, "display_name", "operator"));
+        first.write("auth/token/revoke-self", Map.of());
+    }
+
+    /** Lets Nomad get tokens for its tasks. With workload identities it needs Nomad's leader. Safe to repeat. */
+    public void admitNomad() {
+        VaultClient vault = client();
+        if (VaultAccess.usesIdentities(cluster.topology())) {
+            new WorkloadIdentities(vault).trust(cluster.nomad().agent().signingKeys());
+            return;
+        }
+        vault.putPolicy(SERVER_POLICY, SERVER_RULES);
+        vault.write(
+                "auth/token/roles/" + VaultAccess.TOKEN_ROLE,
+                Map.of("disallowed_policies", SERVER_POLICY, "orphan", true, "renewable", true, "period", PERIOD));
+        if (!admitsNomad()) {
+            vault.write(
+                    "auth/token/create",
+                    Map.of(
+                            "id",
+                            cluster.token(TokenNames.NOMAD_IN_VAULT),
+                            "policies",
+                            List.of(SERVER_POLICY),
+                            "period",
+                            PERIOD,
+                            "no_parent",
+                            true,
+                            "display_name",
+                            "nomad"));
+        }
+    }
+
+    private boolean admitsNomad() {
+        if (VaultAccess.usesIdentities(cluster.topology())) {
+            return new WorkloadIdentities(client()).areTrusted();
+        }
+        try {
+            return anonymous
+                    .withToken(cluster.token(TokenNames.NOMAD_IN_VAULT))
+                    .read("auth/token/lookup-self")
+                    .isPresent();
+        } catch (ApiException e) {
+            if (e.status() != 403) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Why tasks cannot get tokens. */
+    List<String> problems() {
+        String remedy = ". If this lasts, run nonet heal --name " + cluster.name() + ".";
+        String status = status();
+        if (!status.equals("active")) {
+            return List.of(node.name() + ": expected Vault to be active, found " + status + remedy);
+        }
+        if (!admitsNomad()) {
+            return List.of("Vault does not admit Nomad" + remedy);
+        }
+        return cluster.nomad().nodes().current().stream()
+                .flatMap(client -> cluster.nomad().nodes().read(client.id()).stream())
+                .filter(client -> !client.attributes().containsKey("vault.version"))
+                .map(client -> client.name() + " has not found Vault yet")
+                .toList();
+    }
+
+    /** Starts and unseals it, and removes all engines, policies and auth methods but its own and Nonet's. */
+    public void reset() {
+        if (!is(State.ACTIVE)) {
+            machine().services().revive(List.of(Service.VAULT));
+            unseal();
+        }
+        VaultClient vault = client();
+        vault.mounts().forEach((path, engine) -> {
+            if (!Set.of("sys", "identity", "cubbyhole").contains(path)) {
+                // The database that issued a lease may be gone with its job.
+                vault.write("sys/leases/revoke-force/" + path, Map.of());
+                vault.delete("sys/mounts/" + path);
+            }
+        });
+        vault.authMethods().keySet().stream()
+                .filter(path -> !path.equals("token"))
+                .forEach(path -> vault.delete("sys/auth/" + path));
+        vault.list("sys/policies/acl").stream()
+                .filter(name -> !Set.of("root", "default", SERVER_POLICY).contains(name))
+                .forEach(name -> vault.delete("sys/policies/acl/" + name));
+        admitNomad();
+    }
+}

@@ -1,0 +1,76 @@
+package io.nonet.topology.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.Topology;
+import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.file.TopologyFileException;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.pki.ClusterSecrets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class VaultAndConnectTest {
+    private static final Topology BOTH =
+            TopologyFile.parse("a.yaml", "vault: true\nconnect: true\nversions: {vault: 1.12.0}\n");
+
+    @Test
+    void aFileKeepsThem() {
+        assertThat(BOTH.vaultVersion()).isEqualTo("1.12.0");
+        assertThat(TopologyFile.parse("b.yaml", TopologyFile.write(BOTH))).isEqualTo(BOTH);
+    }
+
+    @Test
+    void aVersionAloneAddsNothing() {
+        assertThat(files(BOTH.toBuilder().vault(false).connect(false).build(), "nomad-server-0")
+                        .keySet())
+                .noneMatch(path -> path.contains("vault"));
+    }
+
+    @Test
+    void connectNeedsConsul() {
+        assertThatThrownBy(() -> TopologyFile.parse("a.yaml", "consul: false\nconnect: true\n"))
+                .isInstanceOf(TopologyFileException.class)
+                .hasMessageContaining("a.yaml:2");
+    }
+
+    @Test
+    void onlyServersOfANomadWithoutIdentitiesGetAToken() {
+        assertThat(files(BOTH, "nomad-server-1").get(NodeFiles.NOMAD))
+                .contains("\"token\"", "create_from_role")
+                .doesNotContain("default_identity");
+        assertThat(files(BOTH, "nomad-client-1").get(NodeFiles.NOMAD))
+                .contains(":8200")
+                .doesNotContain("\"token\"");
+        assertThat(files(BOTH.withVersion(Agent.NOMAD, "1.10.5"), "nomad-server-1")
+                        .get(NodeFiles.NOMAD))
+                .contains("default_identity")
+                .doesNotContain("\"token\"", "create_from_role");
+    }
+
+    @Test
+    void anUpgradeOfConsulOpensThePortThatNomadAsksFor() {
+        Map<String, String> old = files(BOTH.withVersion(Agent.CONSUL, "1.13.9"), "nomad-client-0");
+
+        assertThat(old.get(NodeFiles.CONSUL)).doesNotContain("8503");
+        assertThat(MachineFiles.upgrade(Agent.CONSUL, "1.14.3", old::get).get(1).content())
+                .contains("8503");
+    }
+
+    private static Map<String, String> files(Topology topology, String node) {
+        Addresses addresses = Addresses.assign(topology, Subnet.parse("10.1.2.0/24"));
+        ClusterSecrets secrets = ClusterSecrets.generate(
+                topology, addresses, Duration.ofHours(1), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+        return MachineFiles.render(topology, topology.node(node), addresses, secrets).stream()
+                .collect(Collectors.toMap(MachineFile::path, MachineFile::content));
+    }
+}
