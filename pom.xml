@@ -390,6 +390,10 @@
                     <configuration>
                         <!-- Tests on containers mostly wait, so two can run at once. -->
                         <forkCount>2</forkCount>
+                        <environmentVariables>
+                            <!-- scenarios/test-envoy makes it. -->
+                            <NONET_ENVOY_IMAGE>nonet/test-envoy:1.36.2</NONET_ENVOY_IMAGE>
+                        </environmentVariables>
                         <includes>
                             <include>${clusterTests}</include>
                         </includes>

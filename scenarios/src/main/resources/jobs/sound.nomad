@@ -28,6 +28,7 @@ job "@name" {
       name     = "@name"
       port     = "http"
       provider = "@provider"
+      @connect
 
       check {
         type     = "http"
@@ -39,6 +40,7 @@ job "@name" {
 
     task "nginx" {
       driver = "@driver"
+      @vault
 
       config {
         @image

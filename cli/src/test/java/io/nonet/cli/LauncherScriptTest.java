@@ -55,9 +55,23 @@ class LauncherScriptTest {
         Files.createFile(folder.resolve("pom.xml"));
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
+        scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
         scripts.standIn("javac", "echo javac 17.0.15\n");
         scripts.standIn("mvn", MAVEN);
         scripts.standIn("java", JAVA);
+    }
+
+    @Test
+    void keepsSecretsOutOfTheCommandLine() throws Exception {
+        assertThat(nonet("up")).isZero();
+        scripts.standIn(
+                "java", "echo \"words $*\" >>\"$CALLS\"; echo \"$NONET_SECRET_1|$NONET_SECRET_2\" >>\"$CALLS\"\n");
+
+        assertThat(nonet("try", "--secret", "kv/a/b=one two", "--secret=kv/a/c=x=y", "--var", "a=b"))
+                .isZero();
+        assertThat(scripts.calls())
+                .contains("kv/a/b=one two|kv/a/c=x=y")
+                .anyMatch(call -> call.endsWith("try --secret NONET_SECRET_1 --secret NONET_SECRET_2 --var a=b"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.Quote;
+import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Release;
@@ -123,6 +124,16 @@ public final class UpCommand extends CliCommand {
             launchOnDigitalOcean(topology, upload);
         } else {
             launchOnDocker(topology);
+        }
+        // Else the clients pull Envoy's image once a job needs it.
+        if (topology.connect()
+                && !cloud.dryRun
+                && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
+            try {
+                EnvoyImages.provide(context.attach(topology.name()));
+            } catch (EnvironmentUnusableException e) {
+                warn(List.of(String.valueOf(e.getMessage())));
+            }
         }
         if (dashboard && !cloud.dryRun) {
             // With --json, standard output has only the JSON object.

@@ -74,7 +74,7 @@ record HostChecks(Checks checks, CliContext context) {
         Path folder = AgentBinaries.folder(context, cluster, TargetAgents.of(cluster, null))
                 .orElseThrow(() ->
                         new Ended(Status.NOT_TRIED, "consul and nomad for this computer could not be downloaded"));
-        return folder.endsWith(AgentBinaries.ON_NODE)
+        return folder.toString().contains("/" + AgentBinaries.ON_NODE)
                 ? "consul or nomad does not start on this computer, so nonet env runs it in a container"
                 : "consul and nomad start on this computer";
     }

@@ -18,8 +18,10 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Driver;
+import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionNumber;
+import io.nonet.topology.internal.VaultAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,32 @@ record JobChecks(Checks checks, Cluster cluster) {
         checks.attempt("job/cni-versions", this::cniVersions);
         checks.attempt(
                 "answers/jobs", () -> AnswerChecks.ofJob(start(new SoundJob(Driver.RAW_EXEC, false, false, true))));
+    }
+
+    /** Only for a cluster that has them, since both need a download. */
+    void vaultAndMesh() {
+        Topology topology = cluster.topology();
+        boolean usesIdentities = VaultAccess.usesIdentities(topology);
+        if (topology.vault() || usesIdentities) {
+            checks.attempt("job/vault", () -> {
+                if (!topology.vault()) {
+                    throw new Checks.Ended(Result.Status.NOT_TRIED, "--vault tries workload identities");
+                }
+                start(new SoundJob(Driver.RAW_EXEC, false, false, false, true, false));
+                return "a template reads a secret, by "
+                        + (usesIdentities ? "its workload identity" : "a token of Nomad's role");
+            });
+        }
+        if (topology.connect()) {
+            checks.attempt("job/connect", () -> {
+                Trial.of(new SoundJob(Driver.RAW_EXEC, false, true, false, false, true).prepare(cluster))
+                        .against(List.of())
+                        .withoutControl()
+                        .run(cluster)
+                        .requireSurvived();
+                return "a request goes through a sidecar";
+            });
+        }
     }
 
     /** Files with variables go through Nomad's command line. */

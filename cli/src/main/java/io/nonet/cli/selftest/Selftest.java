@@ -48,6 +48,7 @@ public final class Selftest {
         new ConsulChecks(checks, cluster.consul()).run();
         JobChecks jobs = new JobChecks(checks, cluster);
         jobs.start();
+        jobs.vaultAndMesh();
         new FactChecks(checks, cluster).run();
         jobs.reset(run::reset);
         // Before the elections: a new leader waits minutes for a lost client that it has not heard from.

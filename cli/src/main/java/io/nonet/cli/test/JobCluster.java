@@ -58,16 +58,16 @@ final class JobCluster extends CommandOptions {
     }
 
     /**
-     * The cluster that fits the jobs, unless the user has described one. Prints what it assumes.
+     * The cluster that fits the jobs, or the user's with Vault and Connect if they need those. Prints what it assumes.
      *
      * @param withBatchJobs whether these run, too
      * @throws JobFileException if a file is wrong, or its job cannot run
      */
     FittedCluster choose(
             CliContext context, TopologyOptions options, Topology base, List<JobFile> files, boolean withBatchJobs) {
-        if (!options.leavesClientsOpen(context)) {
+        boolean choosesClients = options.leavesClientsOpen(context);
+        if (!choosesClients) {
             requireNoOptions("with a topology file of your own");
-            return new FittedCluster(base, List.of(), List.of());
         }
         List<AdaptedJob> jobs;
         try (LoneMachine lone = start(context, base)) {
@@ -81,7 +81,8 @@ final class JobCluster extends CommandOptions {
         if (running.isEmpty()) {
             PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
         }
-        FittedCluster fitted = fit(context, options, base).apply(running);
+        FittedCluster fitted =
+                choosesClients ? fit(context, options, base).apply(running) : ClusterFit.complete(base, running);
         if (!fitted.unmet().isEmpty()) {
             String refusal = running.size() == 1
                     ? running.get(0).refusal(fitted.unmet()).getMessage()
@@ -89,13 +90,14 @@ final class JobCluster extends CommandOptions {
             throw new JobFileException(withoutSecrets(files, String.valueOf(refusal)));
         }
         FittedCluster shown = new FittedCluster(
-                fitted.topology(),
+                options.withOwnVault(fitted.topology(), context),
                 fitted.assumed().stream()
                         .map(line -> withoutSecrets(files, line))
                         .toList(),
                 List.of());
         shown.assumed().forEach(line -> context.terminal().say("nonet: assumed: " + line));
         save(context, fitted.topology(), files.get(0).name());
+        context.buildNonDefaultImages(shown.topology());
         return shown;
     }
 

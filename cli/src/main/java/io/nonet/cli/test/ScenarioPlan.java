@@ -87,10 +87,11 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
         return options.applyTo(scenario.topology(), context);
     }
 
-    /** The chosen nodes, with the ACLs that the scenario asks for, and its versions where the user has chosen none. */
+    /** The chosen nodes, with the ACLs and the mesh that the scenario asks for, and its versions where the user has chosen none. */
     private static Topology withOwnSettings(
             Topology chosen, Topology own, TopologyOptions options, CliContext context) {
-        TopologyBuilder builder = chosen.toBuilder().acl(chosen.acl() || own.acl());
+        TopologyBuilder builder =
+                chosen.toBuilder().acl(chosen.acl() || own.acl()).connect(chosen.connect() || own.connect());
         chosen.agents().stream()
                 .filter(agent -> !options.chooses(agent, context))
                 .forEach(agent -> builder.version(agent, own.versions().of(agent)));

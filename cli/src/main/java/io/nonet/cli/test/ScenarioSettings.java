@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -127,6 +128,9 @@ final class ScenarioSettings extends CommandOptions {
             description = "A file with the payload for dispatching a parameterized job.")
     private @Nullable Path payload;
 
+    @Mixin
+    private final VaultAndMeshOptions vaultAndMesh = new VaultAndMeshOptions();
+
     /** The existing cluster; empty if new ones are launched. */
     Optional<String> cluster() {
         return Optional.ofNullable(cluster).map(ClusterCommand::requireValid);
@@ -206,6 +210,7 @@ final class ScenarioSettings extends CommandOptions {
                 .map(ScenarioSettings::absolute)
                 .ifPresent(file -> own.add("registry-login", "", file, file));
         Optional.ofNullable(proxy).ifPresent(url -> own.add("proxy", "", url, "…"));
+        vaultAndMesh.addTo(own);
         own.addValues("meta", meta);
         Optional.ofNullable(payload)
                 .map(ScenarioSettings::absolute)
@@ -242,19 +247,22 @@ final class ScenarioSettings extends CommandOptions {
      *     be secret
      */
     record OwnJob(Properties properties, List<String> words) {
-        private void add(String option, String part, String value, String shown) {
+        void add(String option, String part, String value, String shown) {
             properties.setProperty("nonet.job." + option + part, value);
             words.addAll(List.of("--" + option, shown));
         }
 
-        private void addFiles(String option, List<Path> files) {
-            for (int i = 0; i < files.size(); i++) {
-                String path = absolute(files.get(i));
-                add(option, ".%02d".formatted(i), path, path);
+        void addFiles(String option, List<Path> files) {
+            addWords(option, files.stream().map(ScenarioSettings::absolute).toList());
+        }
+
+        void addWords(String option, List<String> values) {
+            for (int i = 0; i < values.size(); i++) {
+                add(option, ".%02d".formatted(i), values.get(i), values.get(i));
             }
         }
 
-        private void addValues(String option, Map<String, String> values) {
+        void addValues(String option, Map<String, String> values) {
             new TreeMap<>(values).forEach((name, value) -> add(option, "." + name, value, name + "=…"));
         }
     }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
             "Launches nine nodes, and tries in a few minutes each driver, a bridge, the reset, drains, elections, each"
                     + " kind of fault and the fields of the agents' answers. Compares what it sees with what Nonet knows of"
                     + " these versions. Removes the cluster, and writes a file without secrets and names that you can send"
-                    + " to Nonet's developers.",
+                    + " to Nonet's developers. With --vault and --connect it tries those, too.",
             "Exit codes: 0 all that was tried works, 1 something fails or differs, 3 unsupported environment."
         },
         footer = {
@@ -58,8 +58,11 @@ public final class SelftestCommand extends CliCommand {
         if (Files.isDirectory(file) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
             throw wrong("--output: expected a file in a folder that you may write to, found " + output);
         }
-        if (!options.shapeWords().isEmpty()) {
-            throw wrong(String.join(" ", options.shapeWords())
+        List<String> shape = options.shapeWords().stream()
+                .filter(word -> !word.matches("--vault.*|--connect"))
+                .toList();
+        if (!shape.isEmpty()) {
+            throw wrong(String.join(" ", shape)
                     + ": expected without selftest, which tries versions on the usual nine nodes");
         }
         Topology topology = options.applyTo(Topology.nineNodes(), context).toBuilder()

@@ -87,6 +87,7 @@ public final class ClusterFit {
         } catch (TopologyException e) {
             unmet.add("no cluster can have what is asked for: " + e.getMessage());
         }
+        topology = withComponents(topology, jobs);
         unmet.addAll(obstacles(topology, jobs));
         return new FittedCluster(
                 topology,
@@ -95,7 +96,21 @@ public final class ClusterFit {
                 unmet);
     }
 
-    /** Changes nothing, and names what keeps a job from running on the topology as it is. Leaves aside what only Nomad can tell. */
+    /** Adds only Vault and Connect, if jobs need them, and names what keeps a job from running whatever its placement. */
+    public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
+        Topology topology = withComponents(base, jobs);
+        return new FittedCluster(topology, Differences.ofCluster(base, topology), obstacles(topology, jobs));
+    }
+
+    private static Topology withComponents(Topology topology, List<AdaptedJob> jobs) {
+        return topology.toBuilder()
+                .vault(topology.vault() || jobs.stream().anyMatch(AdaptedJob::usesVault))
+                .connect(topology.connect()
+                        || (topology.hasConsul() && jobs.stream().anyMatch(AdaptedJob::usesConnect)))
+                .build();
+    }
+
+    /** Like {@link #complete}, and also names the groups that the clients do not fit. Leaves aside what only Nomad can tell. */
     public FittedCluster check(List<AdaptedJob> jobs) {
         List<String> unmet = new ArrayList<>();
         boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
@@ -117,8 +132,9 @@ public final class ClusterFit {
                                 .collect(Collectors.joining()));
             }
         }
-        unmet.addAll(obstacles(base, jobs));
-        return new FittedCluster(base, List.of(), unmet);
+        FittedCluster completed = complete(base, jobs);
+        unmet.addAll(completed.unmet());
+        return new FittedCluster(completed.topology(), completed.assumed(), unmet);
     }
 
     /** System jobs come last, so that they are on the clients of the others, too. */
@@ -209,6 +225,7 @@ public final class ClusterFit {
         for (AdaptedJob job : jobs) {
             String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
             job.obstacles(topology).forEach(obstacle -> found.add(prefix + obstacle));
+            job.obstaclesInNewVault().forEach(obstacle -> found.add(prefix + obstacle));
             if (!region(job).isEmpty() && !region(job).equals(topology.region())) {
                 found.add(prefix + "the job is for the region " + region(job) + ", and the cluster has only "
                         + topology.region());

@@ -9,6 +9,7 @@ import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.scenarios.workload.internal.ClientProperties;
 import io.nonet.scenarios.workload.internal.Constraint;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.scenarios.workload.internal.Mounts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -169,9 +170,10 @@ final class Demand {
     }
 
     private long total(String resource, int usual) {
+        Stream<JsonNode> ofEnvoy = MeshProxy.in(group).stream().map(MeshProxy::task);
         return count()
-                * tasks().mapToLong(
-                                task -> task.path("Resources").path(resource).asLong(usual))
+                * Stream.concat(tasks(), ofEnvoy)
+                        .mapToLong(task -> task.path("Resources").path(resource).asLong(usual))
                         .sum();
     }
 

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 final class Differences {
     private Differences() {}
 
-    static List<String> between(Topology base, Topology fitted) {
+    /** Those that are not about its clients. */
+    static List<String> ofCluster(Topology base, Topology fitted) {
         List<String> lines = new ArrayList<>();
         if (!fitted.region().equals(base.region())) {
             lines.add("region " + fitted.region());
@@ -25,6 +26,17 @@ final class Differences {
         if (fitted.plainApi() && !base.plainApi()) {
             lines.add("tasks can call Consul and Nomad in plain HTTP");
         }
+        if (fitted.vault() && !base.vault()) {
+            lines.add("a Vault server");
+        }
+        if (fitted.connect() && !base.connect()) {
+            lines.add("Consul Connect");
+        }
+        return lines;
+    }
+
+    static List<String> between(Topology base, Topology fitted) {
+        List<String> lines = ofCluster(base, fitted);
         List<String> names = names(fitted.nomadClients());
         if (!names.equals(names(base.nomadClients()))) {
             lines.add(names.size() + " clients: " + String.join(", ", names));

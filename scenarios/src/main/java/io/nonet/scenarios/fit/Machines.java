@@ -24,7 +24,7 @@ record Machines(Topology topology, String architecture) {
                 "attr.consul.version",
                 topology.hasConsul() ? topology.versions().consul() : "",
                 "attr.vault.version",
-                "");
+                topology.vaultVersion());
     }
 
     boolean decide(String property) {

@@ -6,8 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobSecrets;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.scenarios.workload.internal.ProgramImage;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -16,6 +20,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -24,9 +29,26 @@ import java.util.stream.Collectors;
  * @param isSystem whether it runs on each client, or else on two
  * @param inBridge whether its group has a network of its own
  * @param inNomad whether its service has the provider {@code nomad}, or else {@code consul}
+ * @param readsVault whether a template reads a secret
+ * @param inMesh whether its service has a sidecar, which needs a bridge and Envoy's image
  */
-public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolean inNomad) {
+public record SoundJob(
+        Driver driver, boolean isSystem, boolean inBridge, boolean inNomad, boolean readsVault, boolean inMesh) {
     private static final String IMAGE = "nonet/sound:1";
+
+    private static final String READS_VAULT = """
+            vault { policies = ["nonet-sound"] }
+            template {
+              destination = "secrets/word"
+              change_mode = "noop"
+              data        = "{{ with secret `nonet/data/sound` }}{{ .Data.data.word }}{{ end }}"
+            }
+            """;
+
+    /** One without Vault and sidecar. */
+    public SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolean inNomad) {
+        this(driver, isSystem, inBridge, inNomad, false, false);
+    }
 
     /** A service in Consul, on the client's own network. */
     public static SoundJob of(Driver driver) {
@@ -53,7 +75,13 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                                 .anyMatch(service -> service.group().equals(text(group, "Name")));
                 // The group may use only drivers that the user's configuration has added.
                 for (Driver driver : drivers.isEmpty() ? List.of(Collections.max(offered)) : drivers) {
-                    found.add(new SoundJob(driver, job.type().equals("system"), inBridge, inNomad));
+                    found.add(new SoundJob(
+                            driver,
+                            job.type().equals("system"),
+                            inBridge,
+                            inNomad,
+                            JobSecrets.usesVault(job),
+                            inBridge && !inNomad && MeshProxy.isIn(group)));
                 }
             }
         }
@@ -63,7 +91,8 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
     /** The id of the job, and the name of its service. */
     public String name() {
         return "nonet-sound-" + driver.label().replace('_', '-') + (isSystem ? "-system" : "")
-                + (inBridge ? "-bridge" : "") + (inNomad ? "-nomad" : "");
+                + (inBridge ? "-bridge" : "") + (inNomad ? "-nomad" : "") + (readsVault ? "-vault" : "")
+                + (inMesh ? "-mesh" : "");
     }
 
     /** The job's file, once the clients have its image. */
@@ -71,7 +100,11 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
         if (driver == Driver.DOCKER) {
             ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");
         }
-        return file(cluster.topology());
+        VaultNeeds secrets = readsVault
+                ? VaultNeeds.NONE.withSecret(
+                        "nonet/sound", "word", UUID.randomUUID().toString())
+                : VaultNeeds.NONE;
+        return file(cluster.topology()).withNeeds(JobNeeds.NONE.withVault(secrets));
     }
 
     JobFile file(Topology topology) {
@@ -96,7 +129,7 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                 : "min_healthy_time = \"1s\"";
         // A container's bridge ends with the Docker engine, and only a new allocation gets another.
         // Other tasks get enough attempts to outlast a restart of the engine.
-        String attempts = driver == Driver.DOCKER && inBridge ? "0" : "60";
+        String attempts = (driver == Driver.DOCKER && inBridge) || inMesh ? "0" : "60";
         boolean hasPools = topology.nomadClients().stream()
                 .anyMatch(client -> client.client().pool().isPresent());
         String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
@@ -113,6 +146,10 @@ public record SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolea
                         .replace("@attempts", attempts)
                         .replace("@mode", inBridge ? "bridge" : "host")
                         .replace("@provider", inNomad ? "nomad" : "consul")
+                        .replace("@connect", inMesh ? "connect {\nsidecar_service {}\n}" : "")
+                        .replace("@vault", readsVault ? READS_VAULT : "")
+                        // Consul checks a new sidecar only within 10 s.
+                        .replace("min_healthy_time = \"1s\"", "min_healthy_time = \"" + (inMesh ? "12s" : "1s") + "\"")
                         .replace("@driver", driver.label())
                         .replace("@image", driver == Driver.DOCKER ? ofDocker : ""));
     }

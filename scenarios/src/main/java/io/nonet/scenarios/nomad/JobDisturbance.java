@@ -2,8 +2,9 @@ package io.nonet.scenarios.nomad;
 
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** @deprecated use {@link Disturbance}, which has the same constants, and which a trial takes */
+/** @deprecated use {@link Disturbance}, which has these constants and more, and which a trial takes */
 @Deprecated
 public enum JobDisturbance {
     KILLED_TASK,
@@ -28,6 +29,9 @@ public enum JobDisturbance {
 
     /** See {@link Disturbance#chosen}. */
     public static List<JobDisturbance> chosen(String list) {
-        return Disturbance.chosen(list).stream().map(one -> valueOf(one.name())).toList();
+        List<Disturbance> chosen = Disturbance.chosen(list);
+        return Stream.of(values())
+                .filter(one -> chosen.contains(Disturbance.valueOf(one.name())))
+                .toList();
     }
 }

@@ -108,6 +108,15 @@ final class Causes {
                     "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
                                     .formatted(task, Words.count(instances, "instance"), group)
                             + " instances at once, but for the template's splay, and leaves them listed as healthy."));
+            if (group.tasks()
+                    .anyMatch(json -> text(json, "Name").equals(task)
+                            && json.findValuesAsText("Envvars").contains("true"))) {
+                findings.add(
+                        Findings.cause(
+                                "template-restart",
+                                "A template with env = true can only restart task " + task
+                                        + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
+            }
             changeMode(
                     task,
                     Set.of("", "restart"),
@@ -219,6 +228,8 @@ final class Causes {
                 .filter(json -> text(json, "Name").equals(task))
                 .flatMap(json -> json.path("Templates").valueStream())
                 .filter(template -> modes.contains(text(template, "ChangeMode")))
+                // Nomad refuses a signal for these: a process cannot load its environment again.
+                .filter(template -> !template.path("Envvars").asBoolean())
                 .filter(template -> Lookup.actions(template).stream()
                         .anyMatch(action ->
                                 action.matches("(?s).*\\b(service|connect|nomad[A-Z]|key|ls\\b|tree|node|secret).*")))

@@ -41,13 +41,19 @@ final class ClientFaults {
 
     private static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<NodeSpec> onceReplaced) {
         NodeSpec client = stage.pickClient(any -> true);
+        Fault chosen = fault.apply(client);
+        if (stage.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
+            throw new InconclusiveException(
+                    client.name()
+                            + " also runs the only Vault server, without which no replacement starts. Try this with --layout nine.");
+        }
         LeaderFaults.moveNomadsLeaderFrom(stage, client);
         // A leader that has never heard from a client waits minutes for it.
         stage.story.await(
                 "wait for a heartbeat of " + client.name(),
                 Polling.SOON.multipliedBy(2),
                 () -> Replacement.expected(stage.cluster, stage.story).awaitHeartbeats(List.of(client)));
-        stage.withFault(fault.apply(client), () -> {
+        stage.withFault(chosen, () -> {
             stage.waits.forCluster(
                     "Nomad gives up " + client.name(),
                     Waits.RECOVERY,

@@ -42,10 +42,17 @@ final class Clients implements AutoCloseable {
 
     private static final int CONNECTIONS_OF_A_CHECK = 40;
 
+    /** Consul checks a proxy every 10 s, and then tells the others. */
+    private static final Duration TO_CARRY = Duration.ofSeconds(30);
+
+    private static final String WHERE_TO_LOOK =
+            "The service that is called needs a sidecar or a terminating gateway. A sidecar passes calls to 127.0.0.1 at its service's port, or at local_service_port: check that the task listens there. A label with \"to\" stands for the port outside.";
+
     private final Cluster cluster;
     private final Jobs jobs;
     private final Predicate<String> isDisturbed;
     private final Relay relay;
+    private final Mesh mesh;
     private final Set<String> nodeAddresses;
     /** The services that have other addresses. */
     private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
@@ -60,6 +67,7 @@ final class Clients implements AutoCloseable {
     Clients(Cluster cluster, Jobs jobs, int probes, Predicate<String> isDisturbed) {
         this.cluster = cluster;
         this.jobs = jobs;
+        this.mesh = new Mesh(cluster, jobs);
         this.isDisturbed = isDisturbed;
         this.nodeAddresses = cluster.machines().stream().map(Machine::address).collect(Collectors.toSet());
         this.relay = Relay.start(cluster, CONNECTIONS_OF_A_CHECK + 2 * PER_PROBE * probes);
@@ -76,18 +84,81 @@ final class Clients implements AutoCloseable {
                 PAUSE.multipliedBy(Math.max(AT_FULL_RATE, probes.size())).dividedBy(AT_FULL_RATE);
         for (Probe probe : probes) {
             Call call = probe.call();
-            ProbeClient client = new ProbeClient(call, relay, inTurn(probe, call.port()), timeout, timeline::nanos);
-            Duration own = probe.speaksHttp() && !call.tls() ? pause : pause.multipliedBy(SLOWER);
+            ProbeClient client = client(probe, timeout);
+            Duration own =
+                    probe.speaksHttp() && !call.tls() && !probe.hasSidecar() ? pause : pause.multipliedBy(SLOWER);
             traffic.put(
                     probe, ServiceTraffic.of(probe.service(), Collections.nCopies(PER_PROBE, client), own, timeline));
         }
+    }
+
+    private ProbeClient client(Probe probe, Duration timeout) {
+        ProbeClient client = new ProbeClient(
+                probe.call(), dialer(probe), inTurn(probe, probe.call().port()), timeout, cluster.timeline()::nanos);
+        // An answer may have a secret in any encoding, or one that an engine has made.
+        return cluster.topology().vault() ? client.withoutBodies() : client;
+    }
+
+    private Dialer dialer(Probe probe) {
+        return probe.isDirect()
+                ? relay
+                : mesh.dialer(relay, probe.registrations().get(0));
+    }
+
+    /**
+     * Waits until a request has gone through each sidecar and terminating gateway that these probes are for, and through each upstream.
+     * Nomad calls a job healthy whose proxies carry nothing.
+     *
+     * @return the probes; direct ones for services that only call through the mesh, and take no calls from it
+     * @throws InconclusiveException if one has not
+     */
+    List<Probe> awaitMesh(List<Probe> probes, Waits waits, Duration timeout) {
+        Map<Probe, ProbeClient> open = new LinkedHashMap<>();
+        probes.stream()
+                .filter(probe -> mesh.behind(probe.registrations().get(0)).isPresent()
+                        && jobs.groups().stream()
+                                .anyMatch(group ->
+                                        probe.reaches(group) && !jobs.of(group).isBatch()))
+                .forEach(probe -> open.put(probe, client(probe, timeout)));
+        Story story = new Story(cluster.timeline());
+        mesh.notTried(open.keySet()).forEach(story::warn);
+        Map<Probe, String> dead = new LinkedHashMap<>();
+        waits.until("the mesh carries Nonet's requests", TO_CARRY, () -> {
+            dead.clear();
+            open.forEach((probe, client) -> client.request(cluster.timeline().nanos())
+                    .error()
+                    .ifPresent(error -> dead.put(
+                            probe, "request to service " + probe.service() + " (" + probe.call() + "): " + error)));
+            open.keySet().retainAll(dead.keySet());
+            return dead.values().stream().findFirst();
+        });
+        dead.entrySet().stream()
+                .filter(one -> !mesh.onlyCalls(one.getKey().service()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> waits.until("the mesh carries the jobs' calls", TO_CARRY, mesh::firstDeadUpstream))
+                .ifPresent(what -> {
+                    List<String> denied = mesh.denied();
+                    throw new InconclusiveException("The mesh carried no " + what + ".\n"
+                            + (denied.isEmpty() ? WHERE_TO_LOOK : String.join("\n", denied)));
+                });
+        dead.values()
+                .forEach(what -> story.warn("A sidecar took no " + what
+                        + ". Its own calls get through, and no job calls it, so Nonet asks its port directly."));
+        return probes.stream()
+                .map(probe -> dead.containsKey(probe) ? probe.direct() : probe)
+                .toList();
     }
 
     /** Opens a port for each service that has one; returns them by the services' names. */
     Map<String, InetSocketAddress> forward() {
         Map<String, InetSocketAddress> addresses = new TreeMap<>();
         for (Probe probe : Probe.ofChecks(jobs.groups())) {
-            Forwarder forwarder = new Forwarder(relay, inTurn(probe, ""));
+            Probe way = traffic.keySet().stream()
+                            .anyMatch(sent -> sent.isDirect() && sent.service().equals(probe.service()))
+                    ? probe.direct()
+                    : probe;
+            Forwarder forwarder = new Forwarder(dialer(way), inTurn(way, ""));
             closers.push(forwarder::close);
             addresses.putIfAbsent(probe.service(), forwarder.address());
         }

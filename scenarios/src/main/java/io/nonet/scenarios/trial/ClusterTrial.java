@@ -146,11 +146,18 @@ final class ClusterTrial {
         return didNotStart ? ending.map(control::judge) : ending;
     }
 
-    private Optional<Ending> run(Jobs jobs, List<Probe> probes, Queue<Disturbance> queue) {
+    private Optional<Ending> run(Jobs jobs, List<Probe> chosen, Queue<Disturbance> queue) {
         Optional<Ending> failedStart = start(jobs);
         requireCompleteAnswers();
         if (failedStart.isPresent()) {
             return failedStart;
+        }
+        List<Probe> probes = chosen;
+        if (new Mesh(cluster, jobs).isUsed()) {
+            try (Clients clients = new Clients(cluster, jobs, probes.size(), node -> false)) {
+                clients.awaitRelay(waits);
+                probes = clients.awaitMesh(chosen, waits, trial.limits.requestTimeout());
+            }
         }
         if (trial.onlyStarts()) {
             return Optional.of(new Ending(
@@ -161,7 +168,8 @@ final class ClusterTrial {
         }
         Disks disks = new Disks(cluster, jobs);
         Set<String> disturbed = ConcurrentHashMap.newKeySet();
-        try (Clients clients = new Clients(cluster, jobs, probes.size(), disturbed::contains)) {
+        try (Clients clients = new Clients(cluster, jobs, probes.size(), disturbed::contains);
+                ShortVaultTimers timers = new ShortVaultTimers(cluster)) {
             clients.awaitRelay(waits);
             clients.start(probes, trial.limits.requestTimeout());
             Map<String, InetSocketAddress> addresses = trial.check.isPresent() ? clients.forward() : Map.of();
@@ -171,6 +179,9 @@ final class ClusterTrial {
             boolean isBack = true;
             for (Disturbance next = queue.poll(); next != null; next = queue.poll()) {
                 requireCompleteAnswers();
+                if (next.needsShortVaultTimers()) {
+                    isBack = timers.apply(jobs, isBack);
+                }
                 isBack = run(setup, next, isBack);
             }
         }
@@ -185,8 +196,10 @@ final class ClusterTrial {
                                     ? Verdict.FAILED
                                     : Verdict.INCONCLUSIVE,
                             withMissingServices(watch.trouble()
-                                    .map(trouble -> ClusterWatch.excuse(trouble, problem))
-                                    .orElse(problem))));
+                                            .map(trouble -> ClusterWatch.excuse(trouble, problem))
+                                            .orElse(problem))
+                                    + new Mesh(cluster, jobs)
+                                            .denied().stream().map("\n"::concat).collect(Collectors.joining())));
         }
     }
 
@@ -280,7 +293,9 @@ final class ClusterTrial {
     }
 
     private void record(JobTried result) {
-        if (untested.isPresent() && result.verdict() == Verdict.FAILED) {
+        // There Nomad's own event names the cause, which lies in the clients' configuration.
+        boolean canBeControlled = !result.disturbance().equals(Disturbance.LOST_VAULT.label());
+        if (untested.isPresent() && result.verdict() == Verdict.FAILED && canBeControlled) {
             story.step(result.disturbance() + ", " + Words.verdict(result) + "; a control follows", () -> {});
             suspected.add(result);
         } else {

@@ -1,6 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +47,11 @@ record Coverage(List<String> asked, List<String> notChecked) {
         groups.stream()
                 .filter(group -> !Disks.covers(group))
                 .forEach(group -> notChecked.add("the files of " + group + ", which has too many instances"));
+        groups.stream()
+                .filter(group -> MeshProxy.in(group.json).stream()
+                        .anyMatch(proxy -> !proxy.routes("").isEmpty()))
+                .forEach(group -> notChecked.add(
+                        "the calls of " + group + " through the mesh after its start, unless requests make them"));
         return new Coverage(asked, notChecked);
     }
 }

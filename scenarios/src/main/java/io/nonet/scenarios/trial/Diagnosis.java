@@ -30,7 +30,7 @@ final class Diagnosis {
         this.group = group;
         this.hasSuffered = hasSuffered;
         this.job = setup.jobs().of(group);
-        this.disturbance = outcome.disturbance();
+        this.disturbance = outcome.disturbance().withoutSeal();
         this.own = outcome.requests(group);
         this.spec = job.spec().with(json -> json.withArray("TaskGroups")
                 .removeIf(one -> !text(one, "Name").equals(group.name)));
@@ -39,8 +39,10 @@ final class Diagnosis {
     Causes causes() {
         List<Allocation> allocations = outcome.watch().allocations(group);
         Causes causes = new Causes(group, outcome.before(), allocations, this::output);
-        if (disturbance == Disturbance.RESTARTED_DOCKER && !outcome.unhealthy().containsKey(job)) {
-            // An engine that restarts ends its containers without Nomad's asking.
+        if ((disturbance == Disturbance.RESTARTED_DOCKER || disturbance == Disturbance.LOST_VAULT)
+                && !outcome.unhealthy().containsKey(job)) {
+            // An engine that restarts ends its containers without Nomad's asking. A template that gave up has its own
+            // finding.
             causes.findings.removeIf(cause -> cause.id().equals("task-ended"));
         }
         for (Requests some : hasSuffered ? own : List.<Requests>of()) {

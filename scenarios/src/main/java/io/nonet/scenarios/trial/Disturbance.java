@@ -1,6 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.internal.SecretRead;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -40,7 +41,15 @@ public enum Disturbance {
     /** The disk under the database of Consul's leader is full. */
     FULL_DISK(Kind.INDIRECT, LeaderFaults::fillConsulsDisk),
     ISOLATED_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.nomadSystem())),
-    LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem()));
+    LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem())),
+    /** Vault is sealed while Nomad rolls out a new version. Like all that follow, it is left out if no task uses Vault. */
+    SEALED_VAULT_UPDATE(Kind.GRACEFUL, SealedVault::update),
+    /** Vault is sealed while an operator drains the client. */
+    SEALED_VAULT_DRAIN(Kind.GRACEFUL, SealedVault::drain),
+    /** Vault is down for longer than templates try to read their secrets again. */
+    LOST_VAULT(Kind.INDIRECT, RenderedSecrets::loseVault),
+    /** A value changes in each secret that templates read. It is not changed back, so this comes last. */
+    CHANGED_SECRET(Kind.INDIRECT, RenderedSecrets::change);
 
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -80,7 +89,9 @@ public enum Disturbance {
             case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK ->
                 topology.hasConsul() ? lack(topology, Role.CONSUL_SERVER, 3) : Optional.of("Consul");
             case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
-            case KILLED_TASK, ROLLING_UPDATE, RESTARTED_DOCKER -> Optional.empty();
+            case SEALED_VAULT_DRAIN -> lack(topology, Role.NOMAD_CLIENT, 2);
+            case KILLED_TASK, ROLLING_UPDATE, RESTARTED_DOCKER, SEALED_VAULT_UPDATE, LOST_VAULT, CHANGED_SECRET ->
+                Optional.empty();
         };
     }
 
@@ -101,12 +112,28 @@ public enum Disturbance {
     /** Whether Nomad would run the client's instances elsewhere. */
     boolean takesAClientAway() {
         return Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT)
-                .contains(this);
+                .contains(withoutSeal());
+    }
+
+    /** The same with Vault unsealed. */
+    Disturbance withoutSeal() {
+        return this == SEALED_VAULT_UPDATE ? ROLLING_UPDATE : this == SEALED_VAULT_DRAIN ? DRAINED_CLIENT : this;
+    }
+
+    boolean needsShortVaultTimers() {
+        return this == LOST_VAULT || this == CHANGED_SECRET;
     }
 
     /** Whether these groups have anything that it affects. */
     boolean appliesTo(List<Group> groups) {
-        return this != RESTARTED_DOCKER || groups.stream().anyMatch(group -> group.uses("docker"));
+        return groups.stream().anyMatch(group -> switch (this) {
+            case RESTARTED_DOCKER -> group.uses("docker");
+            case SEALED_VAULT_UPDATE, LOST_VAULT -> group.usesVault();
+            case SEALED_VAULT_DRAIN -> group.usesVault() && !group.isSystem;
+            case CHANGED_SECRET ->
+                group.tasks().anyMatch(task -> !SecretRead.of(task).isEmpty());
+            default -> true;
+        });
     }
 
     /**

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,9 +36,10 @@ final class DrainedClient {
     private final String id;
     private long lastProgress;
 
-    private DrainedClient(Stage stage) {
+    /** Picks a client that runs some of these groups. */
+    DrainedClient(Stage stage, Predicate<Group> which) {
         this.stage = stage;
-        this.client = stage.pickClient(any -> true);
+        this.client = stage.pickClient(which);
         this.nodes = stage.cluster.nomad().nodes();
         this.there = stage.jobs.running().stream()
                 .filter(allocation -> allocation.nodeName().equals(client.name()))
@@ -45,18 +48,23 @@ final class DrainedClient {
     }
 
     static void run(Stage stage) {
-        new DrainedClient(stage).drain();
+        new DrainedClient(stage, any -> true).drain(Runnable::run);
     }
 
-    private void drain() {
+    private void begin() {
         stage.story.step("drain " + client.name(), () -> nodes.drain(id, DrainSpec.withoutDeadline()));
         record(State.DRAINED);
+        stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
+                .filter(node ->
+                        node.lastDrain() != null && node.schedulingEligibility().equals("ineligible"))
+                .isPresent()));
+        stage.tookEffect(client.name() + " was drained while it ran " + Words.count(there.size(), "allocation"));
+    }
+
+    /** @param circumstances runs the beginning of the drain, such as under a fault */
+    void drain(Consumer<Runnable> circumstances) {
         try {
-            stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
-                    .filter(node -> node.lastDrain() != null
-                            && node.schedulingEligibility().equals("ineligible"))
-                    .isPresent()));
-            stage.tookEffect(client.name() + " was drained while it ran " + Words.count(there.size(), "allocation"));
+            circumstances.accept(this::begin);
             if (awaitEnd()) {
                 stage.awaitElsewhere(client, Job::unplaced);
             }

@@ -98,7 +98,7 @@ public record DryRun(
         for (JsonNode group : JobParts.groups(spec)) {
             Lookup.of(group).stream()
                     .filter(lookup -> own.stream().noneMatch(lookup::finds)
-                            && !lookup.service().matches("consul|nomad(-client)?"))
+                            && !lookup.service().matches("consul|nomad(-client)?" + (job.usesVault() ? "|vault" : "")))
                     .forEach(lookup -> notes.add("it looks up the service " + lookup.service() + " in "
                             + lookup.provider() + "; try it together with the job that provides that"));
             Mounts.paths(group).stream()

@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Makes findings of the three kinds. */
 final class Findings {
+    /** The id of a note that the disturbance did not reach a job. Without a failure the result is then inconclusive. */
+    static final String NOT_SHOWN = "not-shown";
+
     private Findings() {}
 
     static Finding failure(String id, String text) {

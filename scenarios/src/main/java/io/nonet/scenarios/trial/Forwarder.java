@@ -24,13 +24,13 @@ final class Forwarder implements AutoCloseable {
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     private final ServerSocket server;
-    private final Relay relay;
+    private final Dialer dialer;
     private final Supplier<Optional<Target>> nextTarget;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    Forwarder(Relay relay, Supplier<Optional<Target>> nextTarget) {
-        this.relay = relay;
+    Forwarder(Dialer dialer, Supplier<Optional<Target>> nextTarget) {
+        this.dialer = dialer;
         this.nextTarget = nextTarget;
         try {
             this.server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -57,7 +57,7 @@ final class Forwarder implements AutoCloseable {
     }
 
     private void forward(Socket client) {
-        Socket service = relay.socket(LINGER);
+        Socket service = dialer.socket(LINGER);
         open.add(service);
         try (client;
                 service) {

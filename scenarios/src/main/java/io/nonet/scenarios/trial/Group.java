@@ -9,6 +9,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,10 @@ final class Group {
     /** The version of Nomad that schedules it. */
     final String nomad;
 
+    final boolean isSystem;
+
     Group(JobSpec spec, JsonNode json, int count, String nomad) {
+        this.isSystem = spec.type().equals("system");
         this.nomad = nomad;
         this.job = spec.id();
         this.name = text(json, "Name");
@@ -63,15 +67,17 @@ final class Group {
         return json.path("Tasks").valueStream();
     }
 
-    /** The names of the tasks that run for as long as their allocation: first the main tasks, then the sidecars. */
+    /** The names of the tasks that run for as long as their allocation: first the main tasks, then the sidecars, then Envoy. */
     List<String> lastingTasks() {
         Predicate<JsonNode> isMain =
                 task -> text(task.path("Lifecycle"), "Hook").isEmpty();
-        return Stream.concat(
-                        tasks().filter(isMain), tasks().filter(isMain.negate()).filter(task -> task.path("Lifecycle")
-                                .path("Sidecar")
-                                .asBoolean()))
-                .map(task -> text(task, "Name"))
+        Stream<JsonNode> sidecars = tasks().filter(isMain.negate())
+                .filter(task -> task.path("Lifecycle").path("Sidecar").asBoolean());
+        Stream<String> ofEnvoy = services.stream()
+                .filter(service -> !service.hasVariableInName())
+                .flatMap(service -> service.proxy().map(proxy -> proxy.taskName(service.name())).stream());
+        return Stream.concat(Stream.concat(tasks().filter(isMain), sidecars).map(task -> text(task, "Name")), ofEnvoy)
+                .distinct()
                 .toList();
     }
 
@@ -90,7 +96,12 @@ final class Group {
     }
 
     boolean uses(String driver) {
-        return tasks().anyMatch(task -> text(task, "Driver").equals(driver));
+        return tasks().anyMatch(task -> text(task, "Driver").equals(driver))
+                || (driver.equals("docker") && MeshProxy.in(json).stream().anyMatch(MeshProxy::runsInDocker));
+    }
+
+    boolean usesVault() {
+        return tasks().anyMatch(task -> task.hasNonNull("Vault"));
     }
 
     /** Whether Nomad tries to give the disk of an instance to its replacement. */

@@ -37,6 +37,8 @@ final class JobFiles {
                 registry,
                 own.dispatch(),
                 own.sharing(),
-                own.standIns()));
+                own.standIns(),
+                own.vault(),
+                own.mesh()));
     }
 }

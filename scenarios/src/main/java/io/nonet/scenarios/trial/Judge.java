@@ -120,6 +120,16 @@ final class Judge {
                 .map(Finding::text)
                 .distinct()
                 .collect(Collectors.joining("\n"));
+        if (disturbance == Disturbance.CHANGED_SECRET
+                && !job.substitutes.standIns()
+                && backAfter().isEmpty()) {
+            advice.clear();
+            findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
+            return inconclusive(
+                    Findings.NOT_SHOWN,
+                    "The job does not work with the value that Nonet made up, which may be right. --stand-ins tests its templates alone.\n"
+                            + failures);
+        }
         // No trouble elsewhere explains that an instance leaves its data behind.
         boolean lostData = findings.stream()
                 .anyMatch(finding ->
@@ -133,6 +143,12 @@ final class Judge {
             findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
             return inconclusive(
                     "cluster-trouble", ClusterWatch.excuse(outcome.trouble().orElseThrow(), failures));
+        }
+        Optional<Finding> notShown = findings.stream()
+                .filter(finding -> finding.id().equals(Findings.NOT_SHOWN))
+                .findFirst();
+        if (notShown.isPresent()) {
+            return new Ruling(Verdict.INCONCLUSIVE, notShown.get().text());
         }
         boolean isAskedByUser = setup.check().isPresent()
                 || requests.stream().anyMatch(some -> some.probe().isChosen());
@@ -226,7 +242,7 @@ final class Judge {
         boolean checkPassed = setup.check().isPresent() && !Findings.anyFailure(outcome.ofCheck());
         findings.addAll(outcome.loss(group).findings(group, checkPassed));
         outcome.watch()
-                .twoAtOnce(group, disturbance == Disturbance.ROLLING_UPDATE)
+                .twoAtOnce(group, disturbance.withoutSeal() == Disturbance.ROLLING_UPDATE)
                 .ifPresent(findings::add);
     }
 
@@ -257,7 +273,9 @@ final class Judge {
                 .filter(allocation -> allocation.jobId().equals(job.id()) && !ids.contains(allocation.id()))
                 .map(Job::name)
                 .toList();
-        if (disturbance.kind == Kind.INDIRECT && !gone.isEmpty()) {
+        if (disturbance.kind == Kind.INDIRECT
+                && !gone.isEmpty()
+                && !Findings.anyFailure(outcome.stage().findings(job))) {
             findings.add(Findings.failure(
                     "replaced", "Nomad replaced " + Words.some(gone) + ", although the fault did not affect any task"));
         }

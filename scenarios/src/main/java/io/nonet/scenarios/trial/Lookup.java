@@ -5,13 +5,14 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A service that a group looks up: in a template, by DNS or in Consul's API.
+ * A service that a group looks up: in a template, by DNS, in Consul's API or through the mesh.
  *
  * @param inNomad whether it asks Nomad, and not Consul
  */
@@ -33,6 +34,12 @@ record Lookup(String service, boolean inNomad) {
     /** What the tasks of a group look up by a fixed name. */
     static Set<Lookup> of(JsonNode group) {
         Set<Lookup> found = new LinkedHashSet<>();
+        for (MeshProxy proxy : MeshProxy.in(group)) {
+            proxy.routes("").stream()
+                    .filter(MeshProxy.Route::isLocal)
+                    .forEach(route -> found.add(new Lookup(route.destination(), false)));
+            proxy.linkedServices().forEach(service -> found.add(new Lookup(service, false)));
+        }
         for (JsonNode task : group.path("Tasks")) {
             task.path("Templates").forEach(template -> found.addAll(inTemplate(template)));
             JobParts.texts(task)

@@ -5,6 +5,7 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,8 +24,17 @@ import java.util.stream.Stream;
  *
  * @param registrations the blocks in the job files whose instances get it; all have one name and one provider
  * @param isChosen whether the user asked for it; if not, it repeats a check
+ * @param isDirect whether it goes to the service's own port, even if that has a sidecar
  */
-record Probe(List<JobService> registrations, Call call, boolean isChosen) {
+record Probe(List<JobService> registrations, Call call, boolean isChosen, boolean isDirect) {
+    Probe(List<JobService> registrations, Call call, boolean isChosen) {
+        this(registrations, call, isChosen, false);
+    }
+
+    Probe direct() {
+        return new Probe(registrations, call, isChosen, true);
+    }
+
     enum Protocol {
         /** In the order in which their answers say most about a service. */
         HTTP,
@@ -52,6 +62,9 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen) {
 
         /** What the best check of a service does; a connection if it has none that a client can repeat. Empty if it has no port. */
         static Optional<Call> of(JobService service) {
+            if (service.proxy().isPresent()) {
+                return throughEnvoy(service, service.proxy().get());
+            }
             return service.json()
                     .path("Checks")
                     .valueStream()
@@ -59,6 +72,28 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen) {
                     .min(Comparator.comparing(Call::protocol)
                             .thenComparing(call -> !call.port().isEmpty()))
                     .or(() -> service.port().isEmpty() ? Optional.empty() : Optional.of(CONNECTION));
+        }
+
+        /** The mesh leads only to the service's own port, which an exposed check asks, too. */
+        private static Optional<Call> throughEnvoy(JobService service, MeshProxy proxy) {
+            if (service.port().isEmpty() && proxy.forwardsTo().findAny().isEmpty()) {
+                return Optional.empty();
+            }
+            if (proxy.kind() != MeshProxy.Kind.PROXY) {
+                return Optional.of(proxy.entrance()
+                        .map(route -> new Call(
+                                Protocol.TCP, false, "", "", "", Map.of("Host", List.of(route.host())), "", ""))
+                        .orElse(CONNECTION));
+            }
+            return service.json()
+                    .path("Checks")
+                    .valueStream()
+                    .flatMap(check ->
+                            of(check, check.path("Expose").asBoolean() ? text(check, "PortLabel") : service.port())
+                                    .stream())
+                    .filter(call -> call.port().isEmpty())
+                    .min(Comparator.comparing(Call::protocol))
+                    .or(() -> Optional.of(CONNECTION));
         }
 
         private static Optional<Call> of(JsonNode check, String servicePort) {
@@ -97,7 +132,7 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen) {
 
         /** The user's request in place of this call. A check of another port says nothing about the service's own. */
         Call replacedBy(ServiceRequest request) {
-            Call like = protocol == Protocol.HTTP && port.isEmpty() ? this : CONNECTION;
+            Call like = protocol != Protocol.GRPC && port.isEmpty() ? this : CONNECTION;
             return new Call(
                     Protocol.HTTP,
                     like.tls,
@@ -192,7 +227,13 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen) {
     }
 
     Lookup lookup() {
-        return new Lookup(service(), registrations.get(0).isInNomad());
+        return new Lookup(
+                service() + (hasSidecar() ? JobService.SIDECAR : ""),
+                registrations.get(0).isInNomad());
+    }
+
+    boolean hasSidecar() {
+        return !isDirect && registrations.get(0).has(MeshProxy.Kind.PROXY);
     }
 
     boolean speaksHttp() {
@@ -212,6 +253,7 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen) {
     /** Such as {@code GET /health of service web}. */
     @Override
     public String toString() {
-        return call + (call.protocol() == Protocol.TCP ? " to" : " of") + " service " + service();
+        return call + (call.protocol() == Protocol.TCP ? " to" : " of") + " service " + service()
+                + (hasSidecar() ? " through the mesh" : "");
     }
 }

@@ -14,8 +14,6 @@ import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -25,11 +23,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
@@ -54,19 +48,20 @@ final class ProbeClient implements ServiceTraffic.Client {
     private static final byte[] SERVING = {0, 0, 0, 0, 2, 0x08, 1};
 
     private final Call call;
-    private final Relay relay;
+    private final Dialer dialer;
     private final Supplier<Optional<Target>> nextTarget;
     private final LongSupplier nanos;
     private final OkHttpClient http;
+    private volatile boolean keepsBodies = true;
 
-    ProbeClient(Call call, Relay relay, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
+    ProbeClient(Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
         this.call = call;
-        this.relay = relay;
+        this.dialer = dialer;
         this.nextTarget = nextTarget;
         this.nanos = nanos;
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .proxy(Proxy.NO_PROXY)
-                .socketFactory(new Sockets(relay))
+                .socketFactory(new Sockets(dialer))
                 .callTimeout(timeout)
                 .readTimeout(timeout)
                 .fastFallback(false)
@@ -79,6 +74,12 @@ final class ProbeClient implements ServiceTraffic.Client {
             builder.protocols(List.of(Protocol.H2_PRIOR_KNOWLEDGE));
         }
         this.http = builder.build();
+    }
+
+    /** From now on its answers have no bodies. Returns this client. */
+    ProbeClient withoutBodies() {
+        keepsBodies = false;
+        return this;
     }
 
     @Override
@@ -109,14 +110,20 @@ final class ProbeClient implements ServiceTraffic.Client {
         } catch (IOException e) {
             error = Optional.of("connection refused or closed");
         }
-        return new Answered(target.get().toString(), start, Duration.ofNanos(nanos.getAsLong() - start), body, error);
+        return new Answered(
+                target.get().toString(),
+                start,
+                Duration.ofNanos(nanos.getAsLong() - start),
+                keepsBodies ? body : "",
+                error);
     }
 
     /** Returns the beginning of a good answer. */
     private String send(Target target) throws IOException {
         if (call.protocol() == Probe.Protocol.TCP) {
-            try (Socket socket = relay.socket(Duration.ZERO)) {
+            try (Socket socket = dialer.socket(Duration.ZERO)) {
                 socket.connect(target.socketAddress());
+                dialer.requireReached(socket);
                 return "";
             }
         }
@@ -204,7 +211,7 @@ final class ProbeClient implements ServiceTraffic.Client {
     }
 
     /** The service answered, but not well; the message says how. */
-    private static final class BadAnswer extends IOException {
+    static final class BadAnswer extends IOException {
         private static final long serialVersionUID = 1L;
 
         BadAnswer(String how) {
@@ -214,15 +221,15 @@ final class ProbeClient implements ServiceTraffic.Client {
 
     /** OkHttp asks only for sockets that are not connected yet. */
     private static final class Sockets extends SocketFactory {
-        private final Relay relay;
+        private final Dialer dialer;
 
-        Sockets(Relay relay) {
-            this.relay = relay;
+        Sockets(Dialer dialer) {
+            this.dialer = dialer;
         }
 
         @Override
         public Socket createSocket() {
-            return relay.socket(Duration.ZERO);
+            return dialer.socket(Duration.ZERO);
         }
 
         @Override
@@ -243,29 +250,6 @@ final class ProbeClient implements ServiceTraffic.Client {
         @Override
         public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) {
             throw new UnsupportedOperationException();
-        }
-    }
-
-    private static final class AnyCertificate implements X509TrustManager {
-        SSLSocketFactory sockets() {
-            try {
-                SSLContext context = SSLContext.getInstance("TLS");
-                context.init(null, new TrustManager[] {this}, null);
-                return context.getSocketFactory();
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("This Java has no TLS", e);
-            }
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Opens TCP connections from the host to any address on the cluster's network. Its other end, {@code relay.pl}, runs in a container beside
  * the cluster, or on the first node where there are no such containers.
  */
-final class Relay implements AutoCloseable {
+final class Relay implements Dialer, AutoCloseable {
     private static final int PORT = 3100;
     private static final String SCRIPT = "/run/nonet-relay.pl";
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -106,10 +106,9 @@ final class Relay implements AutoCloseable {
     /**
      * A socket that connects through the relay. That throws a {@link ConnectException} if the other side refuses, a {@link
      * SocketTimeoutException} if it does not answer within 1.5 s, and a {@link FailedException} if the relay does not work.
-     *
-     * @param linger how long the other side may go on after this one has sent all
      */
-    Socket socket(Duration linger) {
+    @Override
+    public Socket socket(Duration linger) {
         return new Socket(Proxy.NO_PROXY) {
             @Override
             public void connect(SocketAddress endpoint, int timeout) throws IOException {

@@ -15,7 +15,8 @@ final class RollingUpdate {
     private final Job job;
     private final long version;
 
-    private RollingUpdate(Stage stage, Job job) {
+    /** Submits the new version. */
+    RollingUpdate(Stage stage, Job job) {
         this.stage = stage;
         this.job = job;
         String moment = Long.toString(stage.cluster.timeline().nanos());
@@ -23,18 +24,19 @@ final class RollingUpdate {
                 "submit a new version of job " + job.id(),
                 () -> job.running.change(spec -> spec.withMeta("nonet-try", moment)));
         this.version = job.running.nomad().jobs().read(job.id()).orElseThrow().version();
+        job.groups.forEach(stage::hits);
     }
 
     /** Updates one job after the other. */
     static void run(Stage stage) {
         for (Job job :
                 stage.aimAt(any -> true).stream().map(stage.jobs::of).distinct().toList()) {
-            job.groups.forEach(stage::hits);
-            new RollingUpdate(stage, job).await();
+            new RollingUpdate(stage, job).await(false);
         }
     }
 
-    private void await() {
+    /** @param mayBeGivenUp whether its first instances could not start, so that Nomad is right to end it */
+    void await(boolean mayBeGivenUp) {
         stage.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
         Duration each = Waits.RECOVERY
                 .plus(new JobTimes(job.spec()).minHealthyTime())
@@ -47,7 +49,14 @@ final class RollingUpdate {
                         () -> failure().isPresent() ? Optional.empty() : missing())
                 .map(missing -> "The update has not ended after " + limit.toSeconds() + " s: " + missing)
                 .or(this::failure)
-                .ifPresent(words -> stage.found(job, Findings.failure("stuck-update", words)));
+                .ifPresent(words -> stage.found(
+                        job,
+                        mayBeGivenUp
+                                        && deployment()
+                                                .filter(found -> found.status().equals("failed"))
+                                                .isPresent()
+                                ? Findings.note("failed-update", words + ". Submit it again once Vault is unsealed.")
+                                : Findings.failure("stuck-update", words)));
     }
 
     private Optional<Deployment> deployment() {

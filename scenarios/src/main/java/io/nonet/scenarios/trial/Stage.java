@@ -113,6 +113,9 @@ final class Stage {
                 .collect(Collectors.groupingBy(Allocation::nodeName, TreeMap::new, Collectors.toList()));
         List<String> clients = new ArrayList<>(byClient.keySet());
         Collections.shuffle(clients, random);
+        if (clients.size() > 1) {
+            clients.removeIf(this::runsNeededVault);
+        }
         List<Allocation> there = clients.stream()
                 .map(byClient::get)
                 .max(Comparator.comparingLong((List<Allocation> own) -> groups.stream()
@@ -127,6 +130,12 @@ final class Stage {
                         .anyMatch(one -> group.has(one) && one.nodeName().equals(client)))
                 .forEach(this::hits);
         return disturbs(cluster.topology().node(client));
+    }
+
+    /** Whether a node has the cluster's only Vault server, and a job needs that. */
+    boolean runsNeededVault(String node) {
+        return cluster.topology().vaultNode().map(NodeSpec::name).equals(Optional.of(node))
+                && jobs.groups().stream().anyMatch(Group::usesVault);
     }
 
     /** From now on, trouble with this node is the disturbance's doing. Returns the node. */
@@ -179,6 +188,12 @@ final class Stage {
 
     /** Injects a fault that affects tasks, runs an action once it takes effect, holds it, heals it, and waits for the cluster. */
     void withFault(Fault fault, Runnable meanwhile) {
+        during(fault, meanwhile);
+        awaitCluster();
+    }
+
+    /** The same without the wait, for a cluster that is still disturbed in another way. */
+    void during(Fault fault, Runnable meanwhile) {
         inject(fault, proof -> {
             tookEffect(proof);
             meanwhile.run();
@@ -198,6 +213,7 @@ final class Stage {
             hold();
             check.end();
         });
+        awaitCluster();
     }
 
     private void inject(Fault fault, Consumer<String> meanwhile) {
@@ -210,6 +226,9 @@ final class Stage {
             healedAt = cluster.timeline().nanos();
             story.step("prove that it is healed", injection::awaitHealed);
         }
+    }
+
+    private void awaitCluster() {
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));
         evaluateSkippedJobs();

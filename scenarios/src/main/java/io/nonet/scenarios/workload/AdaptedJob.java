@@ -8,6 +8,8 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.JobSecrets;
+import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.scenarios.workload.internal.StandIns;
 import io.nonet.scenarios.workload.internal.TemplateData;
@@ -56,7 +58,11 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
                         .filter(name -> !unset.contains(name))
                         .toList();
-                String filled = VariablePlaceholders.fill(hcl, more);
+                String older = NewerVaultBlock.forOlderNomad(hcl, error);
+                if (!older.equals(hcl)) {
+                    madeUp.add(NewerVaultBlock.CHANGE);
+                }
+                String filled = VariablePlaceholders.fill(older, more);
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
                         madeUp.add("the file " + path + ", which is not in the job file's folder");
@@ -139,7 +145,10 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 .withConsulKeys(given.consulKeys())
                 .withNomadVariables(data.variables)
                 .withNomadVariables(given.nomadVariables());
-        JobSpec dispatchable = standIns.spec.with(job::makeDispatchOptional);
+        JobSpec dispatchable = new JobSecrets(standIns.spec, given.vault().secrets())
+                .withMadeUpAnswers(given.vault().setUp().isPresent(), madeUp::add)
+                .with(job::makeDispatchOptional);
+        madeUp.addAll(missingSecrets(dispatchable));
         return job.with(
                 needs,
                 dispatchable,
@@ -183,6 +192,26 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                         Stream.of("the payload of a dispatch (--payload)").filter(any -> lacksPayload()))
                 .flatMap(some -> some)
                 .toList();
+    }
+
+    public boolean usesVault() {
+        return JobSecrets.usesVault(spec) || !file.needs().vault().equals(VaultNeeds.NONE);
+    }
+
+    public boolean usesConnect() {
+        return JobService.allInConsul(spec).stream()
+                        .anyMatch(service -> service.json().hasNonNull("Connect"))
+                || !file.needs().mesh().equals(MeshNeeds.NONE);
+    }
+
+    /** What keeps its templates from being rendered with a new Vault. If there is a set-up script, only the cluster can tell. */
+    public List<String> obstaclesInNewVault() {
+        return substitutes.standIns() ? List.of() : Obstacles.ofMissing(missingSecrets(spec));
+    }
+
+    private List<String> missingSecrets(JobSpec job) {
+        VaultNeeds given = file.needs().vault();
+        return given.setUp().isPresent() ? List.of() : new JobSecrets(job, given.secrets()).missing();
     }
 
     private Stream<String> missingPrefixes(TemplateData data) {

@@ -6,6 +6,7 @@ import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.AllocationCheck;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,7 +58,14 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
             return List.of("service " + service.name() + " is not in Consul");
         }
         if (own.stream().anyMatch(instance -> instance.checks().stream().allMatch(service::accepts))) {
-            return List.of();
+            // Its other check only repeats those of the service.
+            boolean lacksSidecar = service.has(MeshProxy.Kind.PROXY)
+                    && instances.stream()
+                            .noneMatch(proxy -> service.matchesProxy(proxy, allocation)
+                                    && proxy.checks().stream()
+                                            .allMatch(check -> check.isPassing()
+                                                    || check.name().contains("Aliasing")));
+            return lacksSidecar ? List.of("the sidecar of service " + service.name() + " does not listen") : List.of();
         }
         return own.stream()
                 .map(instance -> "service " + service.name() + " does not pass: " + failingChecks(instance, service))

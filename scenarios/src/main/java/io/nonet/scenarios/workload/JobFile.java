@@ -31,8 +31,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A job file: HCL, or the JSON that {@code nomad job run -output} prints.
@@ -59,6 +61,14 @@ public record JobFile(
 
     /** Shorter values, such as {@code 3} or {@code info}, occur in many texts that have nothing to do with them. */
     private static final int SHORTEST_SECRET = 8;
+
+    /** For a value in Vault, which is known to be secret. */
+    private static final int SHORTEST_IN_VAULT = 4;
+
+    /** To hide these would break the names of nodes and disturbances. */
+    private static final Set<String> COMMON_WORDS = Set.of(
+            "nomad", "consul", "vault", "nonet", "node", "client", "server", "agent", "docker", "secret", "test",
+            "true", "false");
 
     private static final int LARGEST_STREAM = 8 << 20;
 
@@ -268,11 +278,21 @@ public record JobFile(
         values.addAll(needs.dispatch().meta().values());
         needs.registry().proxy().ifPresent(values::add);
         needs.registry().mirror().filter(address -> address.contains("@")).ifPresent(values::add);
-        return values.stream()
-                .flatMap(String::lines)
-                .map(String::strip)
-                .filter(line -> line.length() >= SHORTEST_SECRET)
+        Stream<String> inVault = needs.vault().secrets().values().stream().flatMap(secret -> secret.values().stream());
+        return Stream.concat(lines(values.stream(), SHORTEST_SECRET), toHide(inVault).stream())
                 .toList();
+    }
+
+    /** Those lines of values in Vault that a run hides: not a short one that stands in the file, such as the job's name. */
+    List<String> toHide(Stream<String> values) {
+        return lines(values, SHORTEST_IN_VAULT)
+                .filter(line ->
+                        line.length() >= SHORTEST_SECRET || !(hcl.contains(line) || COMMON_WORDS.contains(line)))
+                .toList();
+    }
+
+    private static Stream<String> lines(Stream<String> values, int shortest) {
+        return values.flatMap(String::lines).map(String::strip).filter(line -> line.length() >= shortest);
     }
 
     /** A text without the values that were given for the job. */

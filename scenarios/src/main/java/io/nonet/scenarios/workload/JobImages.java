@@ -13,6 +13,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.scenarios.workload.internal.StandIns;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Gets the images of a job's tasks onto the clients. */
@@ -74,18 +76,23 @@ final class JobImages {
             }
         }
         Map<String, String> copies = new LinkedHashMap<>();
-        users.forEach(
-                (image, user) -> provideImage(cluster, image, user).ifPresent(copy -> copies.put(image.name(), copy)));
+        users.forEach((image, user) -> provideImage(cluster, image, error -> missing(cluster, image, user, error))
+                .ifPresent(copy -> copies.put(image.name(), copy)));
+        EnvoyImages.provide(cluster, spec);
         if (JobParts.groups(spec).stream().anyMatch(JobImages::needsPause)) {
-            Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
-                    .run(PULL_TIMEOUT, "cannot build the pause image", List.of("bash", "-c", MAKE_PAUSE)));
+            providePause(cluster);
         }
         return copies.isEmpty() ? spec : spec.with(job -> useCopies(job, copies));
     }
 
+    static void providePause(Cluster cluster) {
+        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
+                .run(PULL_TIMEOUT, "cannot build the pause image", List.of("bash", "-c", MAKE_PAUSE)));
+    }
+
     private static boolean needsPause(JsonNode group) {
         return group.path("Networks").findValuesAsText("Mode").contains("bridge")
-                && group.path("Tasks").findValuesAsText("Driver").contains("docker");
+                && (group.path("Tasks").findValuesAsText("Driver").contains("docker") || MeshProxy.isIn(group));
     }
 
     private static void useCopies(ObjectNode job, Map<String, String> copies) {
@@ -99,8 +106,12 @@ final class JobImages {
         }
     }
 
-    /** The name of the copy, if the job must use another name than the image's own. */
-    private static Optional<String> provideImage(Cluster cluster, TaskImage image, String user) {
+    /**
+     * Returns the name of the copy, if the job must use another name than the image's own.
+     *
+     * @param missing makes the exception from Docker's error
+     */
+    static Optional<String> provideImage(Cluster cluster, TaskImage image, Function<String, RuntimeException> missing) {
         List<NodeSpec> clients = cluster.topology().nomadClients(Driver.DOCKER);
         List<NodeSpec> without = clients.stream()
                 .filter(client -> image.alwaysPulled() || !hasImage(cluster.machine(client), image.name()))
@@ -133,10 +144,14 @@ final class JobImages {
         if (without.size() < clients.size()) {
             return Optional.empty();
         }
-        throw new JobFileException(user + " needs the image " + image.name()
+        throw missing.apply(error);
+    }
+
+    private static JobFileException missing(Cluster cluster, TaskImage image, String user, String error) {
+        return new JobFileException(user + " needs the image " + image.name()
                 + ", which cannot be pulled and is not in your Docker engine: "
                 + error + "\n  What to do: "
-                + (isOffline
+                + (cluster.topology().offline()
                         ? "get it with docker pull or docker build, or test the file with --stand-ins"
                         : advice(image.name(), error)));
     }
@@ -148,13 +163,13 @@ final class JobImages {
                 : "correct its name, or build it: docker build --tag " + image + " FOLDER";
     }
 
-    private static boolean hasImage(Machine client, String image) {
+    static boolean hasImage(Machine client, String image) {
         return client.exec(Duration.ofSeconds(10), List.of("docker", "image", "inspect", image))
                 .succeeded();
     }
 
     /** Docker's error message; empty if this computer's engine has the image now. */
-    private static String pullOnHost(String image) {
+    static String pullOnHost(String image) {
         return LocalImage.find(image).isPresent()
                 ? ""
                 : LocalImage.pull(image, LocalImage.LOAD_LIMIT).orElse("");

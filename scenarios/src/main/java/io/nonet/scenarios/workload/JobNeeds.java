@@ -28,7 +28,9 @@ public record JobNeeds(
         Registry registry,
         Dispatch dispatch,
         Map<String, Sharing> sharing,
-        boolean standIns) {
+        boolean standIns,
+        VaultNeeds vault,
+        MeshNeeds mesh) {
     public static final JobNeeds NONE = new JobNeeds(
             Map.of(),
             Map.of(),
@@ -60,7 +62,16 @@ public record JobNeeds(
             Map<String, Path> hostVolumes,
             Registry registry,
             Dispatch dispatch) {
-        this(consulKeys, nomadVariables, hostVolumes, registry, dispatch, Map.of(), false);
+        this(
+                consulKeys,
+                nomadVariables,
+                hostVolumes,
+                registry,
+                dispatch,
+                Map.of(),
+                false,
+                VaultNeeds.NONE,
+                MeshNeeds.NONE);
     }
 
     static void requireVolumeName(String name) {
@@ -85,7 +96,15 @@ public record JobNeeds(
 
     JobNeeds withConsulKeys(Map<String, String> more) {
         return new JobNeeds(
-                merged(consulKeys, more), nomadVariables, hostVolumes, registry, dispatch, sharing, standIns);
+                merged(consulKeys, more),
+                nomadVariables,
+                hostVolumes,
+                registry,
+                dispatch,
+                sharing,
+                standIns,
+                vault,
+                mesh);
     }
 
     /**
@@ -109,7 +128,7 @@ public record JobNeeds(
     JobNeeds withNomadVariables(Map<String, Map<String, String>> more) {
         Map<String, Map<String, String>> all = new LinkedHashMap<>(nomadVariables);
         more.forEach((path, items) -> all.merge(path, items, JobNeeds::merged));
-        return new JobNeeds(consulKeys, all, hostVolumes, registry, dispatch, sharing, standIns);
+        return new JobNeeds(consulKeys, all, hostVolumes, registry, dispatch, sharing, standIns, vault, mesh);
     }
 
     /**
@@ -128,15 +147,18 @@ public record JobNeeds(
                 registry,
                 dispatch,
                 sharing,
-                standIns);
+                standIns,
+                vault,
+                mesh);
     }
 
     public JobNeeds withRegistry(Registry access) {
-        return new JobNeeds(consulKeys, nomadVariables, hostVolumes, access, dispatch, sharing, standIns);
+        return new JobNeeds(consulKeys, nomadVariables, hostVolumes, access, dispatch, sharing, standIns, vault, mesh);
     }
 
     public JobNeeds withDispatch(Dispatch newDispatch) {
-        return new JobNeeds(consulKeys, nomadVariables, hostVolumes, registry, newDispatch, sharing, standIns);
+        return new JobNeeds(
+                consulKeys, nomadVariables, hostVolumes, registry, newDispatch, sharing, standIns, vault, mesh);
     }
 
     /** Says which clients have a host volume, or a path that a task binds. */
@@ -148,24 +170,36 @@ public record JobNeeds(
                 registry,
                 dispatch,
                 merged(sharing, Map.of(Mounts.normalize(name), kind)),
-                standIns);
+                standIns,
+                vault,
+                mesh);
     }
 
     public JobNeeds withStandIns() {
-        return new JobNeeds(consulKeys, nomadVariables, hostVolumes, registry, dispatch, sharing, true);
+        return new JobNeeds(consulKeys, nomadVariables, hostVolumes, registry, dispatch, sharing, true, vault, mesh);
+    }
+
+    public JobNeeds withVault(VaultNeeds needs) {
+        return new JobNeeds(
+                consulKeys, nomadVariables, hostVolumes, registry, dispatch, sharing, standIns, needs, mesh);
+    }
+
+    public JobNeeds withMesh(MeshNeeds needs) {
+        return new JobNeeds(
+                consulKeys, nomadVariables, hostVolumes, registry, dispatch, sharing, standIns, vault, needs);
     }
 
     public Sharing sharingOf(String name) {
         return sharing.getOrDefault(name, Sharing.EACH);
     }
 
-    private static <T> Map<String, T> merged(Map<String, T> some, Map<String, T> more) {
+    static <T> Map<String, T> merged(Map<String, T> some, Map<String, T> more) {
         Map<String, T> all = new LinkedHashMap<>(some);
         all.putAll(more);
         return all;
     }
 
-    /** Provides the keys and variables in a cluster, and creates the job's namespace if it is missing. */
+    /** Provides the keys, variables and the mesh's settings in a cluster, and creates the job's namespace if it is missing. */
     void setUp(Cluster cluster, String namespace) {
         if (!namespace.equals(Namespaces.DEFAULT)
                 && !cluster.nomad().namespaces().list().contains(namespace)) {
@@ -173,6 +207,7 @@ public record JobNeeds(
         }
         consulKeys.forEach((key, value) -> cluster.consul().kv().put(key, value));
         nomadVariables.forEach(cluster.nomad().inNamespace(namespace).variables()::put);
+        mesh.setUp(cluster);
     }
 
     /** Names only: values may be secrets. */

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  *   <tr><td>{@code .stand-ins}</td><td>{@code true} for stand-ins in place of the tasks</td></tr>
  *   <tr><td>{@code .registry-mirror}, {@code .registry-login}, {@code .proxy}</td><td>how clients get images</td></tr>
  * <tr><td>{@code .meta.NAME}, {@code .payload}</td><td>meta and payload for a parameterized job</td></tr>
+ * <tr><td>{@code .secret.PATH/KEY}, {@code .secret-file.NUMBER}</td><td>secrets in Vault, and files with secrets</td></tr>
+ * <tr><td>{@code .vault-policy.NAME}, {@code .vault-setup}</td><td>the file of a policy, and a script that sets Vault up</td></tr>
+ * <tr><td>{@code .intention.NUMBER}, {@code .config-entry.NUMBER}</td><td>intentions, and files with configuration entries</td></tr>
  * </table>
  *
  * {@code NUMBER} has two digits.
@@ -69,7 +72,7 @@ public final class JobSettings {
     }
 
     private JobNeeds needs() {
-        JobNeeds needs = JobNeeds.NONE;
+        JobNeeds needs = JobNeeds.NONE.withVault(vault()).withMesh(mesh());
         for (String file : propertiesBelow("key-file").values()) {
             needs = needs.withConsulKeys(Path.of(file));
         }
@@ -89,6 +92,35 @@ public final class JobSettings {
                         property("registry-mirror"), property("registry-login").map(Path::of), property("proxy")))
                 .withDispatch(new Dispatch(
                         propertiesBelow("meta"), property("payload").map(Path::of)));
+    }
+
+    private VaultNeeds vault() {
+        VaultNeeds needs = VaultNeeds.NONE;
+        for (String file : propertiesBelow("secret-file").values()) {
+            needs = needs.withSecrets(Path.of(file));
+        }
+        needs = needs.withSecrets(ValuesFile.byPath(
+                propertiesBelow("secret"),
+                name -> "Secret " + name + ": expected ENGINE/PATH/KEY, such as kv/shop/db/password"));
+        for (Map.Entry<String, String> policy : propertiesBelow("vault-policy").entrySet()) {
+            needs = needs.withPolicy(policy.getKey(), ValuesFile.text(Path.of(policy.getValue())));
+        }
+        return property("vault-setup")
+                .map(Path::of)
+                .map(ValuesFile::text)
+                .map(needs::withSetUp)
+                .orElse(needs);
+    }
+
+    private MeshNeeds mesh() {
+        MeshNeeds needs = MeshNeeds.NONE;
+        for (String file : propertiesBelow("config-entry").values()) {
+            needs = needs.withEntry(Path.of(file));
+        }
+        for (String intention : propertiesBelow("intention").values()) {
+            needs = needs.withIntention(intention);
+        }
+        return needs;
     }
 
     private static JobNeeds.Sharing sharing(String word) {

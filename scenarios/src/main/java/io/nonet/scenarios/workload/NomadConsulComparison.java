@@ -21,6 +21,7 @@ import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.DeploymentChanged;
 import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.topology.internal.VaultServer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -183,6 +184,7 @@ public class NomadConsulComparison implements AutoCloseable {
         return consul.catalog().services().keySet().stream()
                 .filter(service -> !AgentSystem.OWN_SERVICES.contains(service))
                 .flatMap(service -> consul.health().service(service).stream())
+                .filter(instance -> !instance.service().id().equals(VaultServer.SERVICE_ID))
                 .toList();
     }
 

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.scenarios.workload.internal.Privileges;
-import io.nonet.scenarios.workload.internal.TemplateData;
+import io.nonet.scenarios.workload.internal.SecretRead;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -30,6 +31,13 @@ final class Obstacles {
         unsupported(job.spec()).forEach(feature -> found.add("not supported in " + feature));
         if (job.substitutes().standIns() && !topology.offline()) {
             found.add("stand-ins need a cluster that is offline; launch it with --offline");
+        }
+        if (job.usesVault() && !topology.vault()) {
+            found.add("it needs Vault, which this cluster lacks; launch it with --vault");
+        }
+        boolean needsEnvoy = JobParts.groups(job.spec()).stream().anyMatch(MeshProxy::isIn);
+        if ((needsEnvoy || !job.file().needs().mesh().equals(MeshNeeds.NONE)) && !topology.connect()) {
+            found.add("it needs Consul Connect, which this cluster lacks; launch it with --connect");
         }
         // Nomad itself would only name a constraint on Consul's version, which is not in the file.
         JobService.allInConsul(job.spec()).stream()
@@ -58,6 +66,10 @@ final class Obstacles {
         return found;
     }
 
+    static List<String> ofMissing(List<String> inVault) {
+        return inVault.stream().map(thing -> "a template needs " + thing).toList();
+    }
+
     static String ofUnset(List<String> variables) {
         return variables.stream().map(name -> "Unset variable \"" + name + "\"").collect(Collectors.joining(", "))
                 + ". Set it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME.";
@@ -73,6 +85,13 @@ final class Obstacles {
         if (!driver.isEmpty() && !drivers.contains(driver)) {
             found.add("needs the driver " + driver + ", which no client has; available: " + String.join(", ", drivers)
                     + ". --stand-ins tests the file without it");
+        }
+        if (!task.hasNonNull("Vault")) {
+            SecretRead.of(task).stream()
+                    .filter(read -> read.isCertain && !read.path.matches(".*/(cert/ca(_chain)?|issuer/[^/]+/json)"))
+                    .findFirst()
+                    .ifPresent(read -> found.add(
+                            "reads " + read.path + " from Vault, but has no block vault, and so gets no token"));
         }
         Privileges privileges = Privileges.of(task);
         boolean mayBeAllowed = topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD)
@@ -109,9 +128,7 @@ final class Obstacles {
             }
             for (JsonNode task : group.path("Tasks")) {
                 String taskName = "task " + text(task, "Name") + ": ";
-                if (task.hasNonNull("Vault") || TemplateData.readsVault(task)) {
-                    found.add(taskName + "Vault; remove vault");
-                }
+
                 if (!Set.of("nomad").containsAll(task.path("Secrets").findValuesAsText("Provider"))) {
                     found.add(taskName + "secrets of another provider than nomad; remove secret");
                 }
@@ -122,11 +139,9 @@ final class Obstacles {
                     found.add(taskName + "device plugins; remove device");
                 }
             }
-            group.findValues("Services").stream()
-                    .flatMap(JsonNode::valueStream)
-                    .map(service -> service.path("Connect"))
-                    .filter(connect -> connect.hasNonNull("SidecarService") || connect.hasNonNull("Gateway"))
-                    .forEach(connect -> found.add(name + "Consul Connect, which needs Envoy; remove connect"));
+            if (group.findValues("TransparentProxy").stream().anyMatch(JsonNode::isObject)) {
+                found.add(name + "a transparent proxy (the CNI plugin consul-cni); use upstreams");
+            }
         }
         return found;
     }

@@ -115,6 +115,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         requireDrivers(cluster, file, job.spec());
         JobSpec spec = ClientProperties.redirect(fitToVersion(topology, file, job.spec(), story::warn), topology);
         Substitutes substitutes = job.substitutes()
+                .and(Substitutes.of(VaultSetUp.provide(cluster, job, spec)))
                 .and(Substitutes.of(JobVolumes.provide(cluster, file.needs(), spec))
                         .changing(cluster.timeline().redaction()::apply));
         file.needs().setUp(cluster, spec.namespace());
@@ -152,7 +153,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         }
         IgnoredSettings ignored = new IgnoredSettings(spec, JobParts.scheduler(topology));
         ignored.warnings.forEach(warning -> warnings.accept(file.name() + ": " + warning));
-        return ignored.spec;
+        return VaultPolicies.fit(topology, ignored.spec, warning -> warnings.accept(file.name() + ": " + warning));
     }
 
     /** Refuses a container in a namespace of its host, unless the clients allow that or the user's configuration may do so. */
@@ -338,6 +339,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     private String whyNotAsked(JobService service) {
         if (service.hasVariableInName()) {
             return "only the Nomad clients know its full name.";
+        }
+        if (service.proxy().isPresent()) {
+            return "it is in the mesh, which only nonet try sends requests through.";
         }
         String choose = "nonet try --service " + service.name();
         return pages().stream().anyMatch(page -> page.service().equals(service.name()))

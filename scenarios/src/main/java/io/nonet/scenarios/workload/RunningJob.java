@@ -15,6 +15,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,7 +150,10 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
         List<JobService> inConsul = JobService.inConsul(spec);
         List<JobService> inNomad = JobService.inNomad(spec);
         List<ServiceInstance> instances = inConsul.stream()
-                .flatMap(service -> namesInConsul(service).stream())
+                .flatMap(service -> namesInConsul(service).stream()
+                        .flatMap(name -> service.has(MeshProxy.Kind.PROXY)
+                                ? Stream.of(name, name + JobService.SIDECAR)
+                                : Stream.of(name)))
                 .distinct()
                 .flatMap(name -> cluster.consul().health().service(name).stream())
                 .toList();

@@ -147,7 +147,13 @@ public final class ServiceTraffic implements AutoCloseable {
                 client.operation(),
                 answer.target(),
                 Optional.of(service),
-                Optional.of('"' + answer.body().strip().replace("\\", "\\\\").replace("\"", "\\\"") + '"'),
+                Optional.of('"'
+                        + timeline.redaction()
+                                .apply(answer.body())
+                                .strip()
+                                .replace("\\", "\\\\")
+                                .replace("\"", "\\\"")
+                        + '"'),
                 answer.isFailure() ? Outcome.FAIL : Outcome.OK,
                 start,
                 answer.latency(),

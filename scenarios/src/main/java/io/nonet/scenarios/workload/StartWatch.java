@@ -8,6 +8,8 @@ import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.client.vault.VaultClient;
+import io.nonet.scenarios.workload.internal.Engines;
 import io.nonet.scenarios.workload.internal.JobParts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,10 +35,11 @@ public final class StartWatch {
     private static final int OUTPUT_LINES = 10;
 
     /**
-     * A key or variable that a template waits for, as consul-template names it. After an at sign follows its datacenter, or its namespace
+     * A key, variable or secret that a template waits for, as consul-template names it. After an at sign follows its datacenter, or its namespace
      * and region.
      */
-    private static final Pattern MISSING_DATA = Pattern.compile("(kv|nomad\\.var)\\.block\\(([^@)]+)");
+    private static final Pattern MISSING_DATA =
+            Pattern.compile("(kv|nomad\\.var|vault)\\.(?:block|read|write|list|pki)\\(([^@)]+)");
 
     private static final String TERMINATED = "Terminated";
     private static final String TEMPLATE = "Template";
@@ -116,10 +119,21 @@ public final class StartWatch {
     }
 
     private boolean exists(MatchResult data) {
+        if ("vault".equals(data.group(1))) {
+            return job.cluster().topology().vault()
+                    && (!data.group().startsWith("vault.read") || mayBeInVault(data.group(2)));
+        }
         return "kv".equals(data.group(1))
                 ? job.cluster().topology().hasConsul()
                         && job.cluster().consul().kv().get(data.group(2)).isPresent()
                 : job.nomad().variables().read(data.group(2)).isPresent();
+    }
+
+    /** To read anything but a key-value secret would create it. */
+    private boolean mayBeInVault(String path) {
+        VaultClient vault = job.cluster().vault().client();
+        Engines engines = new Engines(vault.mounts());
+        return engines.find(path).map(secret -> secret.read(vault).isPresent()).orElseGet(() -> engines.serve(path));
     }
 
     private String message(StoppedTask task) {
@@ -133,6 +147,9 @@ public final class StartWatch {
     }
 
     private static String advice(String reason) {
+        if (reason.contains("vault.read(")) {
+            return "\nThe job waits for a secret: set it with --secret PATH/KEY=VALUE, or in VaultNeeds.";
+        }
         if (reason.contains("kv.block(")) {
             return "\nThe job waits for a Consul key: set it with --key PATH=VALUE, or in JobNeeds.";
         }

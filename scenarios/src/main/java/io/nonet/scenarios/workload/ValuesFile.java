@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.Json;
 import io.nonet.observe.FileErrors;
+import io.nonet.scenarios.workload.internal.Engines;
 import io.nonet.topology.file.TextDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +16,10 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
-/** Reads files with Consul keys or Nomad variables. Messages never contain a value: it may be a secret. */
+/** Reads files with Consul keys, Nomad variables or secrets. Messages never contain a value: it may be a secret. */
 final class ValuesFile {
     private ValuesFile() {}
 
@@ -66,14 +69,45 @@ final class ValuesFile {
         return variables;
     }
 
+    static Map<String, Map<String, String>> secrets(Path file) {
+        String text = text(file);
+        if (!text.stripLeading().startsWith("{")) {
+            // What stands before the equals sign may be a line of a value, such as the last of a key in base64.
+            Map<String, String> values = lines(file, text);
+            if (!values.keySet().stream()
+                    .allMatch(name -> !name.endsWith("/") && Engines.isPath(name.replaceAll("^/|/[^/]*$", "")))) {
+                throw new JobFileException(
+                        file
+                                + ": expected only lines ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…; a value of several lines needs JSON");
+            }
+            return byPath(values);
+        }
+        Map<String, Map<String, String>> secrets = new LinkedHashMap<>();
+        json(file, text).forEachEntry((path, keys) -> {
+            if (!keys.isObject() || !Engines.isPath(path) || keys.valueStream().anyMatch(JsonNode::isContainerNode)) {
+                throw new JobFileException(file
+                        + ": expected paths with their keys and texts, such as {\"kv/shop/db\": {\"password\": \"…\"}}, found something else at "
+                        + path + "; nested values need --vault-setup");
+            }
+            secrets.put(path, keys.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, key -> key.getValue()
+                    .asText())));
+        });
+        return secrets;
+    }
+
     /** @throws JobFileException if a name has another format than {@code PATH/ITEM} */
     static Map<String, Map<String, String>> byPath(Map<String, String> values) {
+        return byPath(
+                values, name -> "Nomad variable " + name + ": expected PATH/ITEM, such as nomad/jobs/shop/password");
+    }
+
+    /** @param error the message for a name of another format */
+    static Map<String, Map<String, String>> byPath(Map<String, String> values, UnaryOperator<String> error) {
         Map<String, Map<String, String>> variables = new LinkedHashMap<>();
         values.forEach((name, value) -> {
             int slash = name.lastIndexOf('/');
             if (slash < 1 || slash == name.length() - 1) {
-                throw new JobFileException(
-                        "Nomad variable " + name + ": expected PATH/ITEM, such as nomad/jobs/shop/password");
+                throw new JobFileException(error.apply(name));
             }
             variables
                     .computeIfAbsent(name.substring(0, slash), path -> new LinkedHashMap<>())
@@ -103,10 +137,9 @@ final class ValuesFile {
         try {
             return requireNonNull(Json.parse(text, JsonNode.class));
         } catch (JsonProcessingException e) {
-            throw new JobFileException(
-                    file + ": expected JSON, found a syntax error at line "
-                            + e.getLocation().getLineNr(),
-                    e);
+            // Without the cause, which quotes the text.
+            throw new JobFileException(file + ": expected JSON, found a syntax error at line "
+                    + e.getLocation().getLineNr());
         }
     }
 

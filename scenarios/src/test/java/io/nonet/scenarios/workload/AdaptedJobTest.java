@@ -19,9 +19,9 @@ class AdaptedJobTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             'Networks': [{'Mode': 'cni/mine'}]                             | set mode = "bridge"
-            'Services': [{'Connect': {'SidecarService': {}}}]              | remove connect
-            'Tasks': [{'Name': 'main', 'Vault': {}}]                       | remove vault
-            'Tasks': [{'Templates': [{'EmbeddedTmpl': '{{ secret $a }}'}]}] | remove vault
+            'Services': [{'Connect': {'SidecarService': {}}}]              | --connect
+            'Tasks': [{'Name': 'main', 'Vault': {}}]                       | --vault
+            'Tasks': [{'Templates': [{'EmbeddedTmpl': '{{ secret $a }}'}]}] | no block vault
             'Tasks': [{'Resources': {'Devices': [{'Name': 'gpu'}]}}]       | remove device
             'Tasks': [{'Driver': 'qemu'}]                                  | qemu
             'Tasks': [{'Artifacts': [{'GetterSource': 'https://a.test/b'}]}] | offline""", quoteCharacter = '`')

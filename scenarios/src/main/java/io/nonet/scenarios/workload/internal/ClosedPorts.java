@@ -21,7 +21,7 @@ public final class ClosedPorts {
 
     private static Stream<String> of(JsonNode group) {
         List<ObjectNode> tasks = JobParts.blocks(group, "Tasks");
-        if (!tasks.stream().allMatch(new StandInPorts(group, tasks)::hasOwnNetwork)) {
+        if (MeshProxy.isIn(group) || !tasks.stream().allMatch(new StandInPorts(group, tasks)::hasOwnNetwork)) {
             return Stream.empty();
         }
         Set<String> checked = JobParts.ofGroupAndTasks(group, "Services").stream()

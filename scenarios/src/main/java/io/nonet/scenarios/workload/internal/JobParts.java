@@ -47,6 +47,16 @@ public final class JobParts {
                 .toList();
     }
 
+    /** The number that a port has inside a group's network; its label if only the allocation knows that. */
+    public static String innerPort(JsonNode group, String label) {
+        return ports(group).stream()
+                .filter(port -> text(port, "Label").equals(label))
+                .flatMap(port -> Stream.of(text(port, "To"), text(port, "Value")))
+                .filter(number -> number.matches("[1-9]\\d*"))
+                .findFirst()
+                .orElse(label);
+    }
+
     /** The number of a group's instances; for a system job that on each client. */
     public static int count(JsonNode group) {
         return group.path("Count").asInt(group.path("Scaling").path("Min").asInt(1));

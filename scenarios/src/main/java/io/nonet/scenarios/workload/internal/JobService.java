@@ -37,6 +37,9 @@ public record JobService(
     /** Start of the ids of all services that Nomad registers; the allocation's id follows. */
     public static final String ID_PREFIX = "_nomad-task-";
 
+    /** The end of the name and of the id of a service's sidecar in Consul. */
+    public static final String SIDECAR = "-sidecar-proxy";
+
     private static final Pattern ID = Pattern.compile(ID_PREFIX + "([0-9a-f-]{36})-.*");
 
     /**
@@ -85,12 +88,25 @@ public record JobService(
     }
 
     private static JobService of(JsonNode service, String job, String group, Optional<String> task) {
-        String name = name(text(service, "Name"), job, group, task);
+        String given = text(service, "Name");
+        // In the mesh the servers replace these, too.
+        String name = name(
+                MeshProxy.of(service).isEmpty()
+                        ? given
+                        : given.replace("${NOMAD_JOB_NAME}", job).replace("${NOMAD_GROUP_NAME}", group),
+                job,
+                group,
+                task);
+        String port = MeshProxy.of(service)
+                .filter(proxy -> proxy.kind() == MeshProxy.Kind.TERMINATING
+                        && text(service, "PortLabel").isEmpty())
+                .map(proxy -> proxy.label(name))
+                .orElse(text(service, "PortLabel"));
         return new JobService(
                 group,
                 task,
                 name,
-                text(service, "PortLabel"),
+                port,
                 service.path("Checks")
                         .valueStream()
                         .map(check -> JobCheck.of(check, service, name))
@@ -108,6 +124,14 @@ public record JobService(
                 .replace("${TASKGROUP}", group)
                 .replace("${TASK}", owner)
                 .replace("${BASE}", job + "-" + group + "-" + owner);
+    }
+
+    public Optional<MeshProxy> proxy() {
+        return MeshProxy.of(json);
+    }
+
+    public boolean has(MeshProxy.Kind kind) {
+        return proxy().filter(proxy -> proxy.kind() == kind).isPresent();
     }
 
     /** Whether clients complete the name with values of their own. */
@@ -144,7 +168,7 @@ public record JobService(
 
     /** The path of a check that clients can request, too; empty if there is none, or clients cannot know the service's name. */
     public Optional<String> requestPath() {
-        return hasVariableInName()
+        return hasVariableInName() || proxy().isPresent()
                 ? Optional.empty()
                 : checks.stream().flatMap(check -> check.requestPath().stream()).findFirst();
     }
@@ -164,7 +188,7 @@ public record JobService(
      * agent/structs/structs.go} of Consul 1.14.3.
      */
     public boolean matchesProxy(ServiceInstance instance, Allocation allocation) {
-        return hasId(instance, allocation, "-sidecar-proxy");
+        return hasId(instance, allocation, SIDECAR);
     }
 
     private boolean hasId(ServiceInstance instance, Allocation allocation, String suffix) {
@@ -175,9 +199,9 @@ public record JobService(
                         instance.service().id());
     }
 
-    /** Whether an instance with this id, in Consul or in Nomad, is this service of some allocation. */
+    /** Whether an instance with this id, in Consul or in Nomad, is this service of some allocation, or its sidecar. */
     public boolean hasId(String serviceId) {
-        return Pattern.matches(ID_PREFIX + "[0-9a-f-]{36}" + endOfId(), serviceId);
+        return Pattern.matches(ID_PREFIX + "[0-9a-f-]{36}" + endOfId() + "(" + SIDECAR + ")?", serviceId);
     }
 
     private String endOfId() {

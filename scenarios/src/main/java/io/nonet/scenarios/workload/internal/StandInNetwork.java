@@ -22,6 +22,11 @@ final class StandInNetwork {
             separatePorts(network, change);
         }
         for (ObjectNode service : JobParts.ofGroupAndTasks(group, "Services")) {
+            if (service.at("/Connect/SidecarTask") instanceof ObjectNode task
+                    && (!task.path("Config").isEmpty() || !text(task, "Driver").isEmpty())) {
+                change.accept("the usual Envoy in Docker for service " + text(service, "Name"));
+                task.remove(List.of("Config", "Driver", "User"));
+            }
             if (!text(service, "Address").isEmpty()) {
                 change.accept("the address of a stand-in for service " + text(service, "Name"));
                 service.remove("Address");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** On which ports the stand-ins of a group listen. A job file does not always say which task has a port, so each gets the likeliest. */
@@ -31,7 +32,7 @@ final class StandInPorts {
             Stream<String> own = labels(JobParts.ports(task.path("Resources")));
             Stream<String> ofGroup = Stream.concat(labels(JobParts.ports(group)), numbers())
                     .distinct()
-                    .filter(port -> listensOn(task, port));
+                    .filter(port -> listensOn(task, port) && !isEnvoys(port));
             arguments.put(
                     text(task, "Name"),
                     Stream.concat(own, ofGroup)
@@ -45,9 +46,16 @@ final class StandInPorts {
         return ports.stream().map(port -> text(port, "Label"));
     }
 
+    private boolean isEnvoys(String port) {
+        Set<String> taken =
+                MeshProxy.in(group).stream().flatMap(MeshProxy::listensOn).collect(Collectors.toSet());
+        return taken.contains(port) || taken.contains(JobParts.innerPort(group, port));
+    }
+
     private Stream<String> numbers() {
-        return JobParts.ofGroupAndTasks(group, "Services").stream()
-                .flatMap(StandInPorts::portsOf)
+        return Stream.concat(
+                        JobParts.ofGroupAndTasks(group, "Services").stream().flatMap(StandInPorts::portsOf),
+                        MeshProxy.in(group).stream().flatMap(MeshProxy::forwardsTo))
                 .filter(port -> port.matches("\\d{1,5}"));
     }
 

@@ -30,7 +30,7 @@ public final class TemplateData {
 
     private static final Pattern PIPED = Pattern.compile("\\|\\s*(key|nomadVar)(?=\\s*(?:[|)]|-?$))");
     private static final Pattern ITEM = Pattern.compile("\\.([A-Za-z_]\\w*)|index\\s+\\S+\\s+\"([\\w.-]+)\"");
-    private static final Pattern SECRET = Pattern.compile("(?<![\\w.$\"`/-])(?:secrets?|pkiCert)\\s+[\"`($]");
+
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/");
 
     /** Values by path. */
@@ -47,13 +47,6 @@ public final class TemplateData {
         TemplateData data = new TemplateData();
         JobParts.tasks(spec).forEach(task -> task.path("Templates").forEach(data::add));
         return data;
-    }
-
-    public static boolean readsVault(JsonNode task) {
-        return task.path("Templates")
-                .valueStream()
-                .flatMap(template -> JobParts.actions(template).results())
-                .anyMatch(action -> SECRET.matcher(code(action)).find());
     }
 
     private static String code(MatchResult action) {
@@ -101,7 +94,8 @@ public final class TemplateData {
         return one.equals(PLACEHOLDER) ? other : one;
     }
 
-    private static String value(JsonNode template, MatchResult action) {
+    /** A value that an action accepts. */
+    static String value(JsonNode template, MatchResult action) {
         String code = action.group(1);
         if (code.matches("(?s).*\\bparse(Int|Uint|Float)\\b.*")) {
             return "1";

@@ -1,0 +1,18 @@
+package io.nonet.scenarios.trial;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+
+/** How a trial's clients connect to an instance. */
+interface Dialer {
+    /**
+     * A socket that is not connected yet.
+     *
+     * @param linger how long the other side may go on after this one has sent all
+     */
+    Socket socket(Duration linger);
+
+    /** Fails if a connection on which nothing else will be sent has reached only a proxy. */
+    default void requireReached(Socket socket) throws IOException {}
+}

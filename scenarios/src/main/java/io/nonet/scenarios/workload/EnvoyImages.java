@@ -1,0 +1,95 @@
+package io.nonet.scenarios.workload;
+
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Parallel;
+import io.nonet.docker.LocalImage;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.MeshProxy;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import java.util.List;
+import java.util.Map;
+
+/** Gets the images of sidecars and gateways onto the clients, under the names that Nomad chooses. */
+public final class EnvoyImages {
+    /** The environment variable with an image that takes the place of Nomad's choice. */
+    public static final String VARIABLE = "NONET_ENVOY_IMAGE";
+
+    private static final String SIDECAR = "${meta.connect.sidecar_image}";
+    private static final String GATEWAY = "${meta.connect.gateway_image}";
+
+    private EnvoyImages() {}
+
+    /**
+     * Prepares the clients for any job with the usual sidecars and gateways, also one that Nonet does not plan.
+     *
+     * @throws EnvironmentUnusableException if an image is not to be had
+     */
+    public static void provide(Cluster cluster) {
+        provide(cluster, List.of(SIDECAR, GATEWAY));
+        JobImages.providePause(cluster);
+    }
+
+    /** The same for those of one job. */
+    static void provide(Cluster cluster, JobSpec spec) {
+        provide(
+                cluster,
+                JobParts.groups(spec).stream()
+                        .flatMap(group -> MeshProxy.in(group).stream())
+                        .filter(MeshProxy::runsInDocker)
+                        .map(MeshProxy::image)
+                        .toList());
+    }
+
+    private static void provide(Cluster cluster, List<String> images) {
+        images.stream()
+                .distinct()
+                .flatMap(image -> cluster.topology().nomadClients(Driver.DOCKER).stream()
+                        .map(client -> nameOn(cluster, client, image)))
+                .filter(name -> !name.contains("${"))
+                .distinct()
+                .forEach(name -> provideImage(cluster, name));
+    }
+
+    private static String nameOn(Cluster cluster, NodeSpec client, String image) {
+        Map<String, String> meta = cluster.nomad()
+                .nodes()
+                .current(client.name())
+                .flatMap(node -> cluster.nomad().nodes().read(node.id()))
+                .orElseThrow()
+                .meta();
+        return meta.getOrDefault(image.replaceFirst("^\\$\\{meta\\.(.*)}$", "$1"), image)
+                .replace(
+                        "${NOMAD_envoy_version}",
+                        cluster.consul(client).connect().envoyVersion());
+    }
+
+    private static void provideImage(Cluster cluster, String name) {
+        String other = System.getenv().getOrDefault(VARIABLE, "").strip();
+        if (other.isEmpty()) {
+            JobImages.provideImage(cluster, new JobImages.TaskImage(name, false), error -> missing(name, error));
+            return;
+        }
+        new Story(cluster.timeline())
+                .await("wait until the clients have " + other + " in place of " + name, LocalImage.LOAD_LIMIT, () -> {
+                    String error = JobImages.pullOnHost(other);
+                    LocalImage image = LocalImage.find(other).orElseThrow(() -> missing(other, error));
+                    Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> {
+                        if (!JobImages.hasImage(cluster.machine(client), name)) {
+                            image.copyTo(cluster.machine(client), name);
+                        }
+                    });
+                });
+    }
+
+    private static EnvironmentUnusableException missing(String image, String error) {
+        return new EnvironmentUnusableException(
+                "Connect needs Envoy's image " + image + ", which cannot be pulled and is not in your Docker engine: "
+                        + error,
+                "Get it with docker pull or docker load, or set " + VARIABLE
+                        + " to another image of Envoy, such as one of your own registry.");
+    }
+}

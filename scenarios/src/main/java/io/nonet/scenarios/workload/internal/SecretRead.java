@@ -1,0 +1,181 @@
+package io.nonet.scenarios.workload.internal;
+
+import static io.nonet.scenarios.workload.internal.JobParts.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.nonet.client.Json;
+import io.nonet.client.nomad.JobSpec;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** One call of {@code secret}, {@code secrets} or {@code pkiCert} in a template, and what the template takes from its answer. */
+public final class SecretRead {
+    /** In a path, for a part that only the running template knows. */
+    public static final String UNKNOWN = "*";
+
+    private static final Pattern OTHER_ENGINE = Pattern.compile(
+            "(?:pki|transit|totp)(?:[-_][^/]*)?/.*|(?!kv|secret).*/(?:creds|static-creds?|sts|issue|issuer|sign|cert)/.+");
+
+    /** Without slashes at its ends, and without a query. */
+    public final String path;
+
+    public final JsonNode template;
+
+    /** Whether the template makes the call whatever its other data is. */
+    public final boolean isCertain;
+
+    /** Its place in the template's text. */
+    final int start;
+
+    final int end;
+
+    private final String function;
+    private final boolean hasArguments;
+
+    /** The fields that the template names, each with a value that it accepts. */
+    private final ObjectNode answer = Json.object();
+
+    private final Set<List<String>> required = new LinkedHashSet<>();
+
+    SecretRead(
+            JsonNode template,
+            String function,
+            String path,
+            boolean hasArguments,
+            boolean isCertain,
+            int start,
+            int end) {
+        this.template = template;
+        this.function = function;
+        this.path = path.replaceFirst("\\?.*", "").strip().replaceAll("^/+|/+$", "");
+        this.hasArguments = hasArguments;
+        this.isCertain = isCertain;
+        this.start = start;
+        this.end = end;
+    }
+
+    /** Those in all templates of a task. */
+    public static List<SecretRead> of(JsonNode task) {
+        return of(task, Map.of());
+    }
+
+    /** The same, with the variables that Nomad sets from the names in the job. */
+    public static List<SecretRead> of(JobSpec spec, JsonNode group, JsonNode task) {
+        Map<String, String> known = new HashMap<>();
+        JsonNode job = spec.json();
+        for (JsonNode part : List.of(job, group, task)) {
+            part.path("Meta").forEachEntry((key, value) -> known.put("NOMAD_META_" + key, value.asText()));
+        }
+        task.path("Env").forEachEntry((key, value) -> known.put(key, value.asText()));
+        known.putAll(Map.of(
+                "NOMAD_NAMESPACE",
+                spec.namespace(),
+                "NOMAD_GROUP_NAME",
+                text(group, "Name"),
+                "NOMAD_TASK_NAME",
+                text(task, "Name")));
+        if (job.hasNonNull("Periodic") || job.hasNonNull("ParameterizedJob")) {
+            known.put("NOMAD_JOB_PARENT_ID", spec.id());
+        } else {
+            known.putAll(Map.of(
+                    "NOMAD_JOB_ID",
+                    spec.id(),
+                    "NOMAD_JOB_NAME",
+                    job.path("Name").asText(spec.id())));
+        }
+        if (job.path("Datacenters").size() == 1) {
+            known.put("NOMAD_DC", job.at("/Datacenters/0").asText());
+        }
+        known.values().removeIf(value -> value.contains("${"));
+        return of(task, known);
+    }
+
+    private static List<SecretRead> of(JsonNode task, Map<String, String> environment) {
+        return task.path("Templates")
+                .valueStream()
+                .flatMap(template -> TemplateWalk.secretsOf(template, environment).stream())
+                .toList();
+    }
+
+    /** @param fields such as {@code Data}, {@code data} and {@code password} */
+    void takes(List<String> fields, boolean isRequired, String accepted) {
+        if (fields.isEmpty()) {
+            return;
+        }
+        ObjectNode parent = answer;
+        for (String field : fields.subList(0, fields.size() - 1)) {
+            parent = parent.get(field) instanceof ObjectNode known ? known : parent.putObject(field);
+        }
+        String last = fields.get(fields.size() - 1);
+        if (!parent.has(last) || text(parent, last).equals(TemplateData.PLACEHOLDER)) {
+            parent.put(last, accepted);
+        }
+        if (isRequired) {
+            required.add(fields);
+        }
+    }
+
+    public boolean isComputed() {
+        return path.contains(UNKNOWN);
+    }
+
+    public boolean lists() {
+        return function.equals("secrets");
+    }
+
+    /** Whether it asks Vault to make something, such as a certificate. */
+    public boolean writes() {
+        return hasArguments || function.equals("pkiCert");
+    }
+
+    /** Whether every Vault has its path. */
+    public boolean isBuiltIn() {
+        return path.matches("(sys|auth/token|identity|cubbyhole)/.*");
+    }
+
+    /** Whether its path and its use look like those of an engine of type key-value. */
+    public boolean looksLikeKeyValue() {
+        return !writes()
+                && !isBuiltIn()
+                && !path.startsWith("auth/")
+                && (answer.path("Data").has("data")
+                        || !OTHER_ENGINE.matcher(path).matches());
+    }
+
+    /** The version of a key-value engine that has the fields that it takes; 0 if it takes none. */
+    public int keyValueVersion() {
+        JsonNode data = answer.path("Data");
+        return data.has("data") || data.has("metadata") ? 2 : data.isEmpty() ? 0 : 1;
+    }
+
+    /** The keys without which the template renders {@code <no value>}, for an engine of this version. */
+    public List<String> requiredKeys(int version) {
+        return required.stream()
+                .filter(fields -> fields.size() > version
+                        && fields.subList(0, version)
+                                .equals(List.of("Data", "data").subList(0, version)))
+                .map(fields -> fields.get(version))
+                .distinct()
+                .toList();
+    }
+
+    /** The content of a secret that the template accepts; empty if it names no key. */
+    public ObjectNode placeholders(int version) {
+        return answer.at(version == 2 ? "/Data/data" : "/Data") instanceof ObjectNode keys
+                ? keys.deepCopy()
+                : Json.object();
+    }
+
+    /** What a template can evaluate in place of the call, without Vault. */
+    String madeUpAnswer() {
+        return "parseJSON "
+                + TextNode.valueOf(
+                        lists() ? "[]" : answer.deepCopy().put("MadeUp", true).toString());
+    }
+}

@@ -1,0 +1,217 @@
+package io.nonet.scenarios.trial;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.MachineFault;
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.client.ApiException;
+import io.nonet.client.Json;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.junit.NonetTest;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.internal.Task;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.VaultNeeds;
+import io.nonet.scenarios.workload.internal.JobParts;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.security.interfaces.RSAPublicKey;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Jobs on a cluster with a real Vault. */
+@NonetTest(vault = true)
+class VaultIT {
+    private static final String PASSWORD = "hunter2";
+    private static final String TOKEN = "a-token-of-the-test";
+    private static final VaultNeeds SECRETS =
+            VaultNeeds.NONE.withSecret("kv/shop/db", "password", PASSWORD).withSecret("old/secretive", "token", TOKEN);
+
+    @Test
+    void aCarefulJobSurvivesAllButALongOutage(Cluster cluster) {
+        TrialResult result = Trial.of(secretive(SECRETS))
+                .against(
+                        Disturbance.SEALED_VAULT_UPDATE,
+                        Disturbance.SEALED_VAULT_DRAIN,
+                        Disturbance.LOST_VAULT,
+                        Disturbance.CHANGED_SECRET)
+                .run(cluster);
+
+        assertThat(result.disturbances())
+                .as(result.reason())
+                .extracting(JobTried::verdict)
+                .containsExactly(Verdict.PASSED, Verdict.PASSED, Verdict.FAILED, Verdict.PASSED);
+        assertThat(result.findings("template-gave-up")).hasSize(1);
+        assertThat(cluster.timeline().snapshot().values(Observation.class))
+                .noneMatch(seen -> seen.toString().matches("(?s).*(hunter|a-token-of).*"));
+        assertThat(cluster.nomad(cluster.topology().nomadClients().get(0))
+                        .agent()
+                        .configuration()
+                        .at("/Vault/Addr")
+                        .asText())
+                .endsWith(":8200");
+    }
+
+    @Test
+    void aJobThatStopsAllInstancesAtOnceDoesNot(Cluster cluster) {
+        TrialResult result = Trial.of(
+                        secretive(SECRETS).withVariable("parallel", "2").withVariable("change_mode", "restart"))
+                .against(Disturbance.SEALED_VAULT_UPDATE, Disturbance.CHANGED_SECRET)
+                .run(cluster);
+
+        assertThat(result.disturbances())
+                .as(result.reason())
+                .extracting(JobTried::verdict)
+                .containsExactly(Verdict.FAILED, Verdict.FAILED);
+        assertThat(result.findings("template-restart")).isNotEmpty();
+    }
+
+    @Test
+    void namesWhatATemplateWouldWaitFor(Cluster cluster) {
+        assertThatThrownBy(() ->
+                        PlannedJob.plan(cluster, secretive(VaultNeeds.NONE.withSecret("kv/shop/db", "user", "shop"))))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContainingAll("kv/shop/db/password", "old/secretive/token");
+        assertThatThrownBy(() -> PlannedJob.plan(
+                        cluster, secretive(SECRETS.withPolicy("shop", "path \"old/*\" { capabilities = [\"read\"] }"))))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("kv/data/shop/db")
+                .hasMessageNotContaining("old/secretive");
+        assertThatThrownBy(
+                        () -> PlannedJob.plan(cluster, secretive(SECRETS.withSetUp("vault secrets enable nonsense"))))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("nonsense");
+    }
+
+    @Test
+    void aTaskWithARoleGetsACertificateAndNoOtherSecret(Cluster cluster) {
+        JobFile file = new JobFile("reader.nomad", """
+                job "reader" {
+                  type = "batch"
+                  task "read" {
+                    driver = "raw_exec"
+                    vault { role = "reader" }
+                    template {
+                      destination = "secrets/read"
+                      data = "{{ with secret `pki/issue/web` `common_name=a` `ttl=1h` }}{{ .Data.certificate }}{{ end }} {{ (secret `kv/shop/db`).Data.data.password }}"
+                    }
+                    config {
+                      command = "/bin/sh"
+                      args = ["-c", "cat secrets/read; for path in old/data/secretive auth/token/lookup-self; do curl -s --cacert $NOMAD_CACERT -H X-Vault-Token:$VAULT_TOKEN https://vault.service.consul:8200/v1/$path; done"]
+                    }
+                  }
+                }
+                """).withNeeds(JobNeeds.NONE.withVault(SECRETS.withSetUp("""
+                vault secrets enable pki
+                vault write pki/root/generate/internal common_name=root
+                vault write pki/roles/web allow_any_name=true
+                """)));
+        RunningJob job = RunningJob.run(cluster, file);
+
+        Polling.await("its output", Polling.READY_AGAIN).untilAsserted(() -> assertThat(
+                        String.join("\n", Task.of(job, "read").output()))
+                .contains(
+                        "BEGIN CERTIFICATE",
+                        PASSWORD,
+                        "permission denied",
+                        "\"role\":\"nomad-cluster\"",
+                        "[\"default\",\"reader\"]")
+                .doesNotContain(TOKEN));
+        // It needs version 1 of an engine that the first job got in version 2, and the script has run.
+        PlannedJob.plan(cluster, secretive(file.needs().vault()));
+        assertThat(cluster.vault().client().read("old/secretive")).isPresent();
+
+        cluster.vault().reset();
+        assertThat(cluster.vault().client().mounts()).containsOnlyKeys("sys", "identity", "cubbyhole");
+        assertThat(cluster.vault().client().policy("reader")).isEmpty();
+    }
+
+    @Test
+    void comesBackFromFaultsWithItsData(Cluster cluster) {
+        String node = cluster.vault().machine().node().name();
+        cluster.vault().client().write("cubbyhole/kept", Map.of("a", "b"));
+        for (Fault fault :
+                List.of(NetworkFault.drop(Partition.isolate(cluster.topology(), node)), new MachineFault(node))) {
+            try (Injection injection = Chaos.on(cluster).inject(fault)) {
+                injection.awaitEffect();
+                injection.heal();
+                injection.awaitHealthy(Polling.READY_AGAIN);
+            }
+        }
+        cluster.vault().client().write("sys/seal", Map.of());
+
+        assertThat(cluster.readiness().problems()).anyMatch(problem -> problem.contains("sealed"));
+        assertThat(Chaos.on(cluster).healAll().leftovers()).hasSize(1);
+        assertThat(cluster.vault().client().read("cubbyhole/kept")).isPresent();
+    }
+
+    /** Only Vault's side: this test signs in place of a Nomad that has workload identities. */
+    @Test
+    void takesAnIdentityThatATrustedKeyHasSigned(Cluster cluster) throws Exception {
+        KeyPair trusted = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        RSAPublicKey key = (RSAPublicKey) trusted.getPublic();
+        WorkloadIdentities identities = new WorkloadIdentities(cluster.vault().client());
+        identities.trust(Json.object()
+                .arrayNode()
+                .add(Json.object()
+                        .put("kty", "RSA")
+                        .put("n", encode(key.getModulus().toByteArray()))
+                        .put("e", encode(key.getPublicExponent().toByteArray()))));
+        identities.addToRole("shop", List.of("one"), List.of());
+        identities.addToRole("shop", List.of("two"), List.of("other"));
+
+        assertThat(logIn(cluster, trusted, "shop")).containsExactly("default", "one", "two");
+        assertThat(logIn(cluster, trusted, "")).containsExactly("default", "nomad-workloads");
+        assertThatThrownBy(
+                        () -> logIn(cluster, KeyPairGenerator.getInstance("RSA").generateKeyPair(), "shop"))
+                .isInstanceOf(ApiException.class);
+    }
+
+    private static List<String> logIn(Cluster cluster, KeyPair keys, String role) throws GeneralSecurityException {
+        String claims = Json.object()
+                .put("aud", "vault.io")
+                .put("iat", cluster.timeline().instant().getEpochSecond())
+                .put("nomad_namespace", "default")
+                .put("nomad_job_id", "shop")
+                .put("nomad_task", "web")
+                .toString();
+        String text = encode("{\"alg\":\"RS256\"}".getBytes(UTF_8)) + "." + encode(claims.getBytes(UTF_8));
+        Signature signature = Signature.getInstance("SHA256withRSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(text.getBytes(UTF_8));
+        return JobParts.values(cluster.vault()
+                        .client()
+                        .withToken("")
+                        .write(
+                                "auth/jwt-nomad/login",
+                                Map.of("role", role, "jwt", text + "." + encode(signature.sign())))
+                        .at("/auth/policies"))
+                .toList();
+    }
+
+    private static String encode(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    private static JobFile secretive(VaultNeeds needs) {
+        return JobFile.shipped("secretive").withNeeds(JobNeeds.NONE.withVault(needs));
+    }
+}
