@@ -29,6 +29,10 @@
 <section aria-labelledby="h-nodes"><h2 id="h-nodes">Nodes</h2>
 <div class="cards" id="nodes"></div>
 </section>
+<section aria-labelledby="h-services"><h2 id="h-services">Services</h2>
+<p class="tools"><label>Calls from <select id="caller"></select></label> <label><input type="checkbox" id="spare-checks"> Spare health checks</label></p>
+<div id="services"></div>
+</section>
 <section aria-labelledby="h-allocations"><h2 id="h-allocations">Allocations</h2>
 <div class="scroll"><table><thead><tr><th scope="col">Job</th><th scope="col">Group</th><th scope="col">Allocation</th><th scope="col">Node</th><th scope="col">Desired</th><th scope="col">Status</th></tr></thead><tbody id="allocations"></tbody></table></div>
 </section>

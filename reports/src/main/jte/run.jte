@@ -1,4 +1,5 @@
 @import gg.jte.support.ForSupport
+@import io.nonet.reports.html.DependencyGraph
 @import io.nonet.reports.html.Page
 @import io.nonet.reports.html.Page.Assets
 @import io.nonet.reports.html.Survival
@@ -73,6 +74,7 @@
 <tr class="${Survival.survived(one) ? "kept" : "broken"}"><th scope="row">${one.disturbance()}</th>@if(Survival.hasSeveralJobs(run.tried()))<td>${Survival.job(one)}</td>@endif<td>@if(Survival.survived(one))<span class="ok" aria-hidden="true">✓</span> yes@else<strong>${Survival.word(one)}</strong>@endif</td><td class="n">${Survival.requests(one)}</td><td class="n">${Survival.seconds(one.longestSilence())}</td><td class="n">${Survival.seconds(one.backAfter())}</td><td>${Survival.leftOver(one)}</td><td>@for(var line : one.reason().lines().toList())<p>${line}</p>@endfor@for(var remark : Survival.remarks(one))<p class="note">${remark}</p>@endfor</td></tr>
 @endfor
 </tbody></table></div>
+@template.dependencies(graph = DependencyGraph.of(run.tried()))
 @if(!Survival.asked(run.tried()).isEmpty())
 <h3>Asked</h3>
 <ul>@for(var asked : Survival.asked(run.tried()))<li>${asked}</li>@endfor</ul>

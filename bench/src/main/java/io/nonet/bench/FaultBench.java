@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.ServiceFault;
 import io.nonet.chaos.link.Partition;
+import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
@@ -25,7 +28,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 
 /**
- * Measures how long partitions of nine nodes take: to cut the links, to prove that, to heal them and to prove that. For comparison it cuts
+ * Measures how long partitions of nine nodes, and of a service, take: to cut the links, to prove that, to heal them and to prove that. For comparison it cuts
  * one node off by plain nftables rules. Also measures the overhead of a link without faults. Prints JSON on stdout and progress on stderr.
  *
  * <p>Argument: the number of runs.
@@ -44,6 +47,7 @@ record FaultBench(Cluster cluster, Figures figures) {
         try (Cluster cluster = BenchCluster.launch(DockerProvisioner.connect(), folder, "nonet-bench-faults")) {
             FaultBench bench = new FaultBench(cluster, new Figures());
             int runs = Integer.parseInt(arguments[0]);
+            bench.startService();
             for (int run = 1; run <= runs; run++) {
                 bench.run();
                 System.err.println("run " + run + " of " + runs + ": " + bench.figures.last());
@@ -57,16 +61,55 @@ record FaultBench(Cluster cluster, Figures figures) {
         List<String> all =
                 cluster.topology().nodes().stream().map(NodeSpec::name).toList();
         partition("isolate one", Partition.isolate(cluster.topology(), all.get(0)));
+        measure("isolate a service", ServiceFault.isolate("db").sparingChecks());
         partition("halves", Partition.halves(all));
         partition("all links", Partition.split(all.stream().map(List::of).toList()));
         plainRules(cluster.topology().nodes().get(0));
         cluster.readiness().await(Duration.ofMinutes(2));
     }
 
+    private void startService() {
+        Jobs jobs = cluster.nomad().jobs();
+        jobs.run(jobs.parse("""
+        job "db" {
+          type = "system"
+          group "db" {
+            network {
+              port "db" {}
+            }
+            service {
+              name = "db"
+              port = "db"
+              check {
+                type     = "tcp"
+                interval = "2s"
+                timeout  = "1s"
+              }
+            }
+            task "db" {
+              driver = "raw_exec"
+              config {
+                command = "perl"
+                args    = ["-MIO::Socket::INET", "-e", "$s = IO::Socket::INET->new(Listen => 99, LocalPort => shift); 1 while $s->accept", "${NOMAD_PORT_db}"]
+              }
+            }
+          }
+        }""", true));
+        Awaitility.await("the service is healthy")
+                .atMost(COMMAND_LIMIT)
+                .until(
+                        () -> cluster.consul().health().passing("db").size(),
+                        count -> count == cluster.topology().nomadClients().size());
+    }
+
     private void partition(String name, Partition partition) {
+        measure(name, NetworkFault.drop(partition));
+    }
+
+    private void measure(String name, Fault fault) {
         Timeline timeline = cluster.timeline();
         long called = timeline.nanos();
-        try (Injection injection = Chaos.on(cluster).inject(NetworkFault.drop(partition))) {
+        try (Injection injection = Chaos.on(cluster).inject(fault)) {
             long cut = timeline.nanos();
             injection.awaitEffect();
             long proved = timeline.nanos();

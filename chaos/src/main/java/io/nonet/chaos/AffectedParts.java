@@ -18,6 +18,12 @@ final class AffectedParts {
         if (fault instanceof NetworkFault network) {
             return traffic(network.links());
         }
+        if (fault instanceof TaskPartition partition) {
+            return traffic(partition.links());
+        }
+        if (fault instanceof ServiceFault) {
+            return Affected.ofTraffic(Optional.empty(), Optional.empty(), Optional.empty());
+        }
         Optional<String> service =
                 fault instanceof AgentFault agent ? Optional.of(agent.service().label()) : Optional.empty();
         return Affected.ofNode(((NodeFault) fault).node(), service);

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.link.LinkControl;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -13,6 +14,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -77,7 +79,7 @@ public class Chaos {
         Fault supported = adaptToKernel(fault);
         Mechanism mechanism = mechanism(supported);
         mechanism.checkApplies();
-        boolean isNetworkFault = supported instanceof NetworkFault;
+        boolean isNetworkFault = supported instanceof NetworkFault || supported instanceof TaskPartition;
         if (isNetworkFault) {
             // Not under the lock: probing links takes a while, and a link can have several faults.
             mechanism.checkBefore();
@@ -135,6 +137,8 @@ public class Chaos {
         for (ActiveFault active : journal.read()) {
             if (active.fault() instanceof NetworkFault network) {
                 faults.put(active.id(), network.links());
+            } else if (active.fault() instanceof TaskPartition partition) {
+                faults.put(active.id(), partition.links());
             }
         }
         return faults;
@@ -183,6 +187,10 @@ public class Chaos {
                 .filter(active -> !(active.fault() instanceof NetworkFault))
                 .toList();
         return Parallel.map(onNodes, active -> {
+            if (!(active.fault() instanceof NodeFault)) {
+                Optional<String> lacking = new TaskTraffic(cluster).lacking(active.id());
+                return new Drift(active, lacking.orElse("the clients"), lacking.isPresent(), Optional.empty());
+            }
             NodeMechanism mechanism = (NodeMechanism) mechanism(active);
             String node = mechanism.machine.node().name();
             try {
@@ -231,9 +239,13 @@ public class Chaos {
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));
             List<Injection> healed = new ArrayList<>();
             for (ActiveFault fault : known) {
-                if (attempt(mechanism(fault)::heal)) {
+                Mechanism mechanism = mechanism(fault);
+                if (attempt(mechanism::heal)) {
                     journal.remove(fault.id());
-                    Injection injection = injection(fault);
+                    mechanism.vacuity().ifPresent(why -> cluster.timeline()
+                            .record(Observation.Step.warning(fault.id() + ": " + why)));
+                    Injection injection = new Injection(
+                            Chaos.this, fault, mechanism, cluster.timeline().nanos());
                     injection.record(FaultStage.HEALED, "healed together with all others");
                     healed.add(injection);
                 }
@@ -278,6 +290,9 @@ public class Chaos {
             }
             Map<Service, String> revived = machine.services().revive(services);
             revived.forEach((service, state) -> addLeftover(machine, service, "was " + state));
+            if (TaskTraffic.keepOnly(machine, List.of())) {
+                leftovers.add("the tasks of " + machine.node().name() + " still had faults");
+            }
             if (services.contains(Service.VAULT) && cluster.vault().is(VaultClient.State.SEALED)) {
                 cluster.vault().unseal();
                 addLeftover(machine, Service.VAULT, "was sealed");

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "type")
 @JsonTypeIdResolver(FaultTypeNames.class)
-public sealed interface Fault permits NetworkFault, NodeFault {
+public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, TaskPartition {
     /**
      * The list of faults. Each kind has its class, its default weight in random schedules, and the method that draws it.
      *
@@ -65,7 +65,8 @@ public sealed interface Fault permits NetworkFault, NodeFault {
         /** All classes of faults, also those that need more than a topology has, and so are never drawn. */
         static Stream<Class<? extends Fault>> types() {
             return Stream.<Class<? extends Fault>>concat(
-                            Stream.of(values()).map(kind -> kind.type), Stream.of(SealFault.class))
+                            Stream.of(values()).map(kind -> kind.type),
+                            Stream.of(SealFault.class, ServiceFault.class, TaskPartition.class, FullClientDisk.class))
                     .distinct();
         }
 

@@ -129,6 +129,17 @@ public final class Injection implements AutoCloseable {
     }
 
     /**
+     * Checks, after {@link #heal}, that a {@link ServiceFault} has hit a call other than those of its proof. Does nothing for other faults.
+     *
+     * @throws VacuousFaultException if not
+     */
+    public void requireMetTraffic() {
+        mechanism.vacuity().ifPresent(why -> {
+            throw new VacuousFaultException(fault().description() + ": " + why, new FaultException(why));
+        });
+    }
+
+    /**
      * Waits until the cluster is {@linkplain io.nonet.cluster.Readiness ready} again, including the votes of all servers. Makes agents that
      * have lost each other join again, as an operator would. Use it when no other fault is active. The result is recorded as a check.
      *

@@ -3,6 +3,7 @@ package io.nonet.chaos;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -77,6 +78,9 @@ public record MachineFault(String node) implements NodeFault {
         void heal() {
             machine.powerOn();
             chaos.linkControl.restore(machine.node(), chaos.linkFaults());
+            // It still has the rules of faults that were healed while it was off.
+            TaskTraffic.keepOnly(
+                    machine, chaos.active().stream().map(ActiveFault::id).toList());
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.nonet.chaos;
 
+import java.util.Optional;
+
 /**
  * How a fault is injected, proved and healed on a cluster. {@link Injection} calls the methods in this order. Each injection has its own
  * object, which may remember what it measured before the fault.
@@ -38,4 +40,9 @@ abstract class Mechanism {
 
     /** Waits until everything works as without the fault; returns what was seen, in a sentence. */
     abstract String awaitHealed();
+
+    /** Once it is healed: why the fault showed nothing, although it was in place. */
+    Optional<String> vacuity() {
+        return Optional.empty();
+    }
 }

@@ -40,7 +40,7 @@ public final class Parallel {
     }
 
     /** Like {@link #map}, but returns the results by item, in the order of the items. */
-    static <T, R> Map<T, R> byItem(List<T> items, Function<T, R> call) {
+    public static <T, R> Map<T, R> byItem(List<T> items, Function<T, R> call) {
         Iterator<R> results = map(items, call).iterator();
         Map<T, R> byItem = new LinkedHashMap<>();
         items.forEach(item -> byItem.put(item, results.next()));

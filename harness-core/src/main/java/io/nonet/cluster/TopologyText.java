@@ -54,6 +54,9 @@ public final class TopologyText {
         if (topology.vault()) {
             label.put("vault", topology.vaultVersion());
         }
+        if (topology.clientDisks()) {
+            label.put("client-disks", true);
+        }
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
         return label.toString();
@@ -133,7 +136,8 @@ public final class TopologyText {
                     label.path("offline").asBoolean(),
                     label.path("connect").asBoolean(),
                     label.has("vault"),
-                    label.path("vault").asText(Versions.DEFAULT_VAULT)));
+                    label.path("vault").asText(Versions.DEFAULT_VAULT),
+                    label.path("client-disks").asBoolean()));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

@@ -122,6 +122,16 @@ public final class DockerProvisioner implements Provisioner {
         return VaultImage.of(program, dockerVariables(), progress).version();
     }
 
+    /**
+     * Builds the machine image with Traefik on top, unless it exists. Returns its name.
+     *
+     * @throws EnvironmentUnusableException if Traefik cannot be downloaded
+     */
+    public String prepareTraefik(Consumer<String> progress) {
+        MachineImage.runBuildScript(dockerVariables(), List.of("--traefik"), progress);
+        return "nonet/traefik:latest";
+    }
+
     /** Like {@link #copyFromImage}, for the program of a version of Vault that was prepared. */
     public void copyVault(String version, Path target) {
         new VaultImage(version).copyProgram(docker(), target);

@@ -16,6 +16,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Listening;
+import io.nonet.cluster.Machine;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,11 +24,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
@@ -82,6 +87,48 @@ public final class SideContainer implements AutoCloseable {
                         "tcp://" + LOOPBACK + ":" + container.address(port).getPort()))
                 .allMatch(Listening::at));
         return container;
+    }
+
+    /**
+     * Starts a container that opens connections only to the nodes and looks up no names, whatever a job tells its program. It publishes no port.
+     *
+     * @param image one on top of the machine image; empty for that itself
+     * @throws EnvironmentUnusableException as {@link #start} does
+     */
+    public static SideContainer startConfined(
+            Cluster cluster, String name, Optional<String> image, List<MachineFile> files, List<String> command) {
+        cluster.place().require(Capability.CONTAINERS_BESIDE);
+        String nodes = cluster.machines().stream().map(Machine::address).collect(Collectors.joining(", "));
+        List<String> confined = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                "nft \"$0\" && exec \"$@\"",
+                "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { "
+                        + nodes + " } accept; reject; }; }"));
+        confined.addAll(command);
+        var host = HostConfig.newHostConfig()
+                .withNetworkMode(cluster.name())
+                .withCapAdd(com.github.dockerjava.api.model.Capability.NET_ADMIN);
+        SideContainer container = create(
+                EngineConnection.open(),
+                cluster.name(),
+                name,
+                image.orElse(MachineImage.name(cluster.topology().versions())),
+                creating -> creating.withHostName(name)
+                        .withEntrypoint(confined)
+                        .withCmd()
+                        .withHostConfig(host));
+        container.startWith(files, FileArchive.ROOT, () -> true);
+        return container;
+    }
+
+    /** Its address on the cluster's network. */
+    public String networkAddress() {
+        return docker.inspectContainerCmd(id).exec().getNetworkSettings().getNetworks().values().stream()
+                .flatMap(network -> Stream.ofNullable(network.getIpAddress()))
+                .filter(address -> !address.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> failed(name, "it has exited; its output: " + log(), null));
     }
 
     /**

@@ -187,6 +187,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         } else if (topology.vault() && !topology.vaultVersion().equals(Versions.DEFAULT_VAULT)) {
             compare(differences, "vault", topology.vaultVersion(), found.vaultVersion());
         }
+        if (topology.clientDisks() && !found.clientDisks()) {
+            differences.add("its clients have no disks of their own");
+        }
         if (topology.offline() && !found.offline()) {
             differences.add("it is not offline");
         }

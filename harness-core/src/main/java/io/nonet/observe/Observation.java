@@ -675,6 +675,14 @@ public sealed interface Observation {
         }
 
         /**
+         * The dependency that a finding is about.
+         *
+         * @param from the caller's first service, or else its job and group
+         * @param to the service that it calls
+         */
+        public record Call(String from, String to) {}
+
+        /**
          * Something that was found.
          *
          * @param id stable, such as {@code two-at-once}; {@code docs/try.md} lists them
@@ -685,7 +693,13 @@ public sealed interface Observation {
                 String id,
                 String kind,
                 String text,
-                @JsonProperty("durationNanos") Optional<Duration> duration) {
+                @JsonProperty("durationNanos") Optional<Duration> duration,
+                Optional<Call> call) {
+            /** One that is about no call. */
+            public Finding(String id, String kind, String text, Optional<Duration> duration) {
+                this(id, kind, text, duration, Optional.empty());
+            }
+
             /** The kind of a reason why the job did not survive. */
             public static final String FAILURE = "failure";
             /** The kind of what Nomad or the job did that led to a failure. */

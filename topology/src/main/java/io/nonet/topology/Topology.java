@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param connect whether Consul's service mesh is on
  * @param vault whether it has a Vault server, from which tasks get tokens
  * @param vaultVersion the version of that server, if it has or gets one
+ * @param clientDisks whether each Nomad client keeps its allocations on a disk of its own, which a fault can fill
  */
 public record Topology(
         String name,
@@ -53,7 +54,8 @@ public record Topology(
         boolean offline,
         boolean connect,
         boolean vault,
-        String vaultVersion) {
+        String vaultVersion,
+        boolean clientDisks) {
     static final int MOST_CLIENTS = 50;
     static final int LONGEST_LABEL = 63;
     static final int LONGEST_NAME = 40;
@@ -125,7 +127,8 @@ public record Topology(
                 false,
                 false,
                 false,
-                Versions.DEFAULT_VAULT);
+                Versions.DEFAULT_VAULT,
+                false);
     }
 
     /** A topology with the same versions on all nodes and no configuration files of your own. */
@@ -243,7 +246,8 @@ public record Topology(
                 offline,
                 connect,
                 vault,
-                vaultVersion);
+                vaultVersion,
+                clientDisks);
     }
 
     /** The versions that a node runs. */

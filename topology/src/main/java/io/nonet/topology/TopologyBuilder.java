@@ -39,6 +39,7 @@ public final class TopologyBuilder {
     private boolean offline;
     private boolean connect;
     private boolean vault;
+    private boolean clientDisks;
     private String vaultVersion = Versions.DEFAULT_VAULT;
     private String name = "nonet";
     private String datacenter = "dc1";
@@ -76,6 +77,7 @@ public final class TopologyBuilder {
         offline = topology.offline();
         connect = topology.connect();
         vault = topology.vault();
+        clientDisks = topology.clientDisks();
         vaultVersion = topology.vaultVersion();
         name = topology.name();
         datacenter = topology.datacenter();
@@ -184,6 +186,12 @@ public final class TopologyBuilder {
         return this;
     }
 
+    /** Whether each Nomad client keeps its allocations on a disk of 20 GB, which a fault can fill. Needs the kernel's loop devices. */
+    public TopologyBuilder clientDisks(boolean value) {
+        clientDisks = value;
+        return this;
+    }
+
     /** Lets the provisioner choose a free network. */
     public TopologyBuilder anySubnet() {
         subnet = Optional.empty();
@@ -279,7 +287,8 @@ public final class TopologyBuilder {
                 offline,
                 connect,
                 vault,
-                vaultVersion);
+                vaultVersion,
+                clientDisks);
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }

@@ -67,9 +67,12 @@ record Toxiproxy(Machine machine) {
      */
     void converge(List<Proxy> desired) {
         Map<String, Proxy> found = proxies();
-        boolean canReset = desired.stream()
-                .allMatch(proxy ->
-                        proxy.enabled() && proxy.toxics().isEmpty() && proxy.hasRouteOf(found.get(proxy.name())));
+        // A reset would also heal the proxies of tasks.
+        boolean canReset = found.keySet().stream().noneMatch(name -> name.startsWith(TaskTraffic.PROXIES))
+                && desired.stream()
+                        .allMatch(proxy -> proxy.enabled()
+                                && proxy.toxics().isEmpty()
+                                && proxy.hasRouteOf(found.get(proxy.name())));
         if (canReset) {
             // Enables all proxies, and removes all toxics.
             call("POST", "/reset", Map.of());

@@ -4,6 +4,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.FaultException;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.UnsupportedFaultException;
+import io.nonet.chaos.VacuousFaultException;
 import io.nonet.chaos.schedule.Schedule.Entry;
 import io.nonet.chaos.schedule.Schedule.Step;
 import io.nonet.chaos.schedule.ScheduleEvent.What;
@@ -203,6 +204,11 @@ public final class Nemesis {
                     }
                     return fault.awaitHealed();
                 });
+                try {
+                    fault.requireMetTraffic();
+                } catch (VacuousFaultException e) {
+                    report(entry, Optional.of(fault.id()), What.VACUOUS, String.valueOf(e.getMessage()));
+                }
             }
         }
 

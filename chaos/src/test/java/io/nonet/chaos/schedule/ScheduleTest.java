@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FullClientDisk;
+import io.nonet.chaos.ServiceFault;
+import io.nonet.chaos.link.Effect;
 import io.nonet.cluster.Service;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +63,13 @@ class ScheduleTest {
                         entry(0, 2, KILL),
                         new Schedule.Entry(Duration.ofMillis(1234), Duration.ofMillis(5), alone("nomad-client-2")),
                         entry(5, 9, latency("consul-0", "consul-1")),
-                        entry(6, 9, loss("consul-0", "consul-2"))));
+                        entry(6, 9, loss("consul-0", "consul-2")),
+                        entry(
+                                7,
+                                9,
+                                ServiceFault.between("web", "db", new Effect.Loss(10))
+                                        .sparingChecks()),
+                        entry(8, 9, new FullClientDisk("nomad-client-0"))));
 
         assertThat(ScheduleFile.parse("x.json", ScheduleFile.text(schedule))).isEqualTo(schedule);
     }

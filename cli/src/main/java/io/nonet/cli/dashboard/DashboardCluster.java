@@ -10,7 +10,11 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.ServiceFault;
+import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.ServiceCatalog;
+import io.nonet.chaos.link.TaskOrder;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultsCommand;
 import io.nonet.cli.fault.FaultyCluster;
@@ -72,11 +76,37 @@ final class DashboardCluster implements AutoCloseable {
     /** The queries that read the page's data, by the name of what they read. Each returns some of the fields. */
     Map<String, Supplier<ObjectNode>> queries() {
         return Map.of(
-                "faults", this::faults,
-                "lost faults", this::lostFaults,
-                "nodes", () -> nodes(ClusterStatus.nodes(cluster.cluster())),
-                "readiness", this::readiness,
-                "allocations", this::allocations);
+                "faults",
+                this::faults,
+                "lost faults",
+                this::lostFaults,
+                "nodes",
+                () -> nodes(ClusterStatus.nodes(cluster.cluster())),
+                "readiness",
+                this::readiness,
+                "allocations",
+                this::allocations,
+                "services",
+                this::services);
+    }
+
+    private ObjectNode services() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        try {
+            new ServiceCatalog(cluster.cluster()).names().forEach(json.putArray("services")::add);
+        } catch (ClientException | MachineException e) {
+            // The last list stays.
+        }
+        return json;
+    }
+
+    private static ServiceFault ofCalls(JsonNode request, Effect effect) {
+        return new ServiceFault(
+                request.path("from").asText(TaskOrder.ANYONE),
+                TaskOrder.SERVICE + request.path("service").asText(),
+                effect,
+                true,
+                request.path("spareChecks").asBoolean());
     }
 
     private ObjectNode faults() {
@@ -180,6 +210,10 @@ final class DashboardCluster implements AutoCloseable {
                 case "pause" -> inject(ServiceCommands.pause(node.get(), service));
                 case "kill" -> inject(ServiceCommands.kill(node.get(), service));
                 case "power-off" -> inject(new MachineFault(node.get().name()));
+                case "cut-service" -> inject(ofCalls(request, new Effect.Drop()));
+                case "slow-service" ->
+                    inject(ofCalls(request, new Effect.Latency(Duration.ofMillis(300), Duration.ZERO)));
+                case "lossy-service" -> inject(ofCalls(request, new Effect.Loss(30)));
                 case "heal" -> queue("heal " + id, () -> heal(id));
                 case "heal-all" ->
                     queue(
@@ -187,7 +221,9 @@ final class DashboardCluster implements AutoCloseable {
                             () -> "healed: "
                                     + HumanText.count(cluster.chaos().healAll().faults(), "fault"));
                 default -> {
-                    return Optional.of("expected isolate, pause, kill, power-off, heal or heal-all, found " + action);
+                    return Optional.of(
+                            "expected isolate, pause, kill, power-off, cut-service, slow-service, lossy-service, heal or heal-all, found "
+                                    + action);
                 }
             }
             return Optional.empty();

@@ -16,6 +16,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
@@ -77,6 +78,8 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         cluster.timeline().addListener(seen -> {
             if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
                 context.terminal().say("  " + line.text());
+            } else if (seen.observation() instanceof Observation.Step step && step.isWarning()) {
+                context.terminal().say("nonet: warning: " + step.description());
             }
         });
         return new FaultyCluster(context, cluster, Chaos.on(cluster));
@@ -180,6 +183,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             }
             heal.run();
             awaitReady(injected.get(injected.size() - 1).id() + "  ");
+            injected.forEach(Injection::requireMetTraffic);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,10 +24,11 @@ public final class LinkCommands {
             header = "Delay, throttle or cut short TCP connections.",
             description = "Affects the TCP connections between two nodes, or between this host and a node, in both"
                     + " directions, and verifies the effect. The host stands for clients on this host: your own,"
-                    + " and nonet's commands too.",
+                    + " and nonet's commands too. " + ServiceSides.HELP + " Their open connections are reset first.",
             footer = {
                 "  ./nonet slow consul-0 consul-1 --latency 200ms --jitter 50ms",
                 "  ./nonet slow leader:nomad nomad-client-0 --bandwidth 10 --for 1m",
+                "  ./nonet slow service:web service:db --latency 300ms",
                 "  ./nonet slow consul-0 consul-1 --slice 100 --pause 5ms",
                 "  ./nonet slow host leader:nomad --latency 300ms --service nomad"
             })
@@ -138,16 +140,20 @@ public final class LinkCommands {
         @Override
         List<Fault> faults(FaultyCluster cluster) {
             Scope scope = new Scope(Scope.Protocols.valueOf(protocol.name()), services);
-            return List.of(NetworkFault.of(between(cluster, one), scope, how.effect()));
+            return between(cluster, one, scope, how.effect());
         }
     }
 
     @Command(
             name = "loss",
-            header = "Drop a percentage of the UDP packets between two nodes.",
+            header = "Drop a percentage of the packets between two nodes or services.",
             description = "Drops a percentage of the UDP packets that the gossip of Consul and Nomad uses between two"
-                    + " nodes, in both directions, and measures the loss.",
-            footer = {"  ./nonet loss nomad-server-0 nomad-server-1 --percent 30"})
+                    + " nodes, in both directions, and measures the loss. " + ServiceSides.HELP
+                    + " It then drops packets of TCP, too.",
+            footer = {
+                "  ./nonet loss nomad-server-0 nomad-server-1 --percent 30",
+                "  ./nonet loss service:web service:db --percent 10"
+            })
     public static final class Loss extends LinkFaultCommand {
         @Parameters(
                 index = "0",
@@ -161,7 +167,7 @@ public final class LinkCommands {
         @Override
         List<Fault> faults(FaultyCluster cluster) {
             Scope scope = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
-            return List.of(NetworkFault.of(between(cluster, one), scope, new Effect.Loss(percent)));
+            return between(cluster, one, scope, new Effect.Loss(percent));
         }
     }
 
@@ -173,7 +179,15 @@ public final class LinkCommands {
         @Option(names = "--one-way", description = "Affect only traffic from the first node to the second.")
         private boolean oneWay;
 
-        final Partition between(FaultyCluster cluster, String one) {
+        @Mixin
+        private final ServiceSides serviceSides = new ServiceSides();
+
+        final List<Fault> between(FaultyCluster cluster, String one, Scope scope, Effect effect) {
+            List<Fault> ofServices = serviceSides.faults(cluster, List.of(one), List.of(other), oneWay, effect);
+            return ofServices.isEmpty() ? List.of(NetworkFault.of(links(cluster, one), scope, effect)) : ofServices;
+        }
+
+        private Partition links(FaultyCluster cluster, String one) {
             List<String> from = cluster.nodeNames(one);
             List<String> to = cluster.nodeNames(other);
             return oneWay ? Partition.oneWay(from, to) : Partition.split(List.of(from, to));

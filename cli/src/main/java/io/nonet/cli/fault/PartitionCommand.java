@@ -2,9 +2,12 @@ package io.nonet.cli.fault;
 
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.Way;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
 import io.nonet.topology.Link;
@@ -16,12 +19,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "partition",
-        header = "Partition the network between nodes.",
+        header = "Partition the network between nodes or services.",
         customSynopsis = {
             "nonet partition [OPTIONS] NODE[,NODE]... / NODE[,NODE]... [/ ...]",
             "nonet partition [OPTIONS] --isolate=NODE",
@@ -33,7 +37,8 @@ import picocli.CommandLine.Parameters;
                     + " they are cut.",
             "NODE is a node's name, leader:consul or leader:nomad for the current leader, or host for"
                     + " clients on this host: your own, and nonet's commands too. datacenter:NAME stands for all nodes of one of Nomad's datacenters.",
-            "Not cut: traffic between tasks, and HTTPS between nodes (port 8501, and port 4646 except"
+            ServiceSides.HELP,
+            "Not cut: without --tasks, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."
         },
         footer = {
@@ -41,6 +46,9 @@ import picocli.CommandLine.Parameters;
             "  ./nonet partition --isolate leader:consul --mode refuse --for 30s",
             "  ./nonet partition --one-way nomad-client-0 / nomad-server-0,nomad-server-1,nomad-server-2",
             "  ./nonet partition --isolate datacenter:east",
+            "  ./nonet partition --isolate nomad-client-0 --tasks",
+            "  ./nonet partition service:web / service:db",
+            "  ./nonet partition --isolate service:db --spare-checks",
             "  ./nonet partition --halves --protocol udp",
             "  ./nonet partition --ring --among nomad-server-0,nomad-server-1,nomad-server-2",
             "  ./nonet partition --majority --among consul-2,consul-0,consul-1",
@@ -105,6 +113,12 @@ public final class PartitionCommand extends FaultCommand {
             description = "Whose traffic: consul, nomad or all. Default: all.")
     private Scope.Services services = Scope.Services.ALL;
 
+    @Option(names = "--tasks", description = "Also cut off the tasks of these nodes.")
+    private boolean tasks;
+
+    @Mixin
+    private final ServiceSides serviceSides = new ServiceSides();
+
     private enum Mode {
         DROP,
         REFUSE
@@ -113,11 +127,28 @@ public final class PartitionCommand extends FaultCommand {
     @Override
     List<Fault> faults(FaultyCluster cluster) {
         Effect effect = mode == Mode.DROP ? new Effect.Drop() : new Effect.Refuse();
-        return List.of(NetworkFault.of(partition(cluster), new Scope(protocols, services), effect));
+        requireOneKind();
+        List<List<String>> sides = isolate == null ? sides() : List.of(List.of(TaskOrder.ANYONE), List.of(isolate));
+        if (sides.size() != 2 && sides.stream().flatMap(List::stream).anyMatch(ServiceSides::isService)) {
+            throw wrong("expected two sides with / between them, such as service:web / service:db");
+        }
+        List<Fault> ofServices =
+                serviceSides.faults(cluster, sides.get(0), sides.get(sides.size() - 1), oneWay, effect);
+        if (!ofServices.isEmpty()) {
+            return ofServices;
+        }
+        LinkFault cut = new LinkFault(partition(cluster), new Scope(protocols, services), effect);
+        if (!tasks) {
+            terminal.say("Tasks are not affected; --tasks cuts them off, too.");
+        }
+        return List.of(tasks ? new TaskPartition(cut) : new NetworkFault(cut));
     }
 
-    private Partition partition(FaultyCluster cluster) {
-        boolean isShape = halves || majority || bridge != null || ring;
+    private boolean isShape() {
+        return halves || majority || bridge != null || ring;
+    }
+
+    private void requireOneKind() {
         long given = Stream.of(
                         !words.isEmpty(), isolate != null, halves, majority, bridge != null, ring, !links.isEmpty())
                 .filter(isGiven -> isGiven)
@@ -131,9 +162,12 @@ public final class PartitionCommand extends FaultCommand {
         if (oneWay && words.isEmpty()) {
             throw new TopologyException("--one-way", "two sides", "none");
         }
-        if (!among.isEmpty() && !isShape) {
+        if (!among.isEmpty() && !isShape()) {
             throw new TopologyException("--among", "one of --halves, --majority, --bridge, --ring", "none of them");
         }
+    }
+
+    private Partition partition(FaultyCluster cluster) {
         if (Link.HOST.equals(isolate)) {
             return Partition.split(List.of(List.of(Link.HOST), allNodes(cluster)));
         }
@@ -147,7 +181,7 @@ public final class PartitionCommand extends FaultCommand {
         if (!links.isEmpty()) {
             return Partition.links(withNodeNames(links, cluster::nodeName));
         }
-        return isShape ? shape(cluster) : sides(cluster);
+        return isShape() ? shape(cluster) : sides(cluster);
     }
 
     /** Replaces words such as {@code leader:consul} in links by the names of nodes. */
@@ -179,17 +213,25 @@ public final class PartitionCommand extends FaultCommand {
     }
 
     /** The partition between nodes that are separated by {@code /}. */
-    private Partition sides(FaultyCluster cluster) {
+    /** The words of each side. */
+    private List<List<String>> sides() {
         List<List<String>> sides = new ArrayList<>(List.of(new ArrayList<>()));
         for (String word : words) {
             if (word.equals("/")) {
                 sides.add(new ArrayList<>());
             } else {
-                for (String node : word.split(",", -1)) {
-                    sides.get(sides.size() - 1).addAll(cluster.nodeNames(node));
-                }
+                sides.get(sides.size() - 1).addAll(List.of(word.split(",", -1)));
             }
         }
+        return sides;
+    }
+
+    private Partition sides(FaultyCluster cluster) {
+        List<List<String>> sides = sides().stream()
+                .map(side -> side.stream()
+                        .flatMap(word -> cluster.nodeNames(word).stream())
+                        .toList())
+                .toList();
         if (!oneWay) {
             return Partition.split(sides);
         }

@@ -4,6 +4,7 @@ import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.CpuStarvationFault;
 import io.nonet.chaos.DiskFault;
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.MachineFault;
 import io.nonet.chaos.OpenFilesFault;
 import io.nonet.chaos.ProcessFault;
@@ -16,6 +17,7 @@ import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.util.Arrays;
 import java.util.List;
@@ -171,18 +173,19 @@ public final class ServiceCommands {
 
     @Command(
             name = "disk",
-            header = "Make the disk of a server's database full, or make it hang.",
+            header = "Make the disk of a server or a client full, or make a server's hang.",
             description = {
                 "The agent's writes to its database fail or hang until healed. Everything else on the machine"
                         + " keeps working.",
                 "Affected are the calls that write databases: pwrite64, ftruncate and fallocate, with --stall"
                         + " also fsync and fdatasync. Reads, logs, snapshots (plain writes) and other processes are not"
                         + " affected. A call that hangs continues by itself after 1000 s. Only servers write to a"
-                        + " database all the time."
+                        + " database all the time.",
+                "On a client, --full fills the disk of its allocations. That needs nonet up --client-disks."
             },
             footer = {"  ./nonet disk leader:consul --full", "  ./nonet disk nomad-server-1 --stall --for 20s"})
     public static final class Disk extends NodeFaultCommand {
-        private static final String AGENTS = "consul or nomad";
+        private static final String AGENTS = "consul, nomad or allocations";
 
         @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = AGENTS + "." + USUAL)
         private @Nullable String service;
@@ -203,6 +206,10 @@ public final class ServiceCommands {
             // --full=false does not mean --stall.
             if (how.full == how.stall) {
                 throw wrong("expected one of --full and --stall");
+            }
+            boolean isOnlyClient = target.roles().equals(List.of(Role.NOMAD_CLIENT));
+            if (how.full && ("allocations".equals(service) || (service == null && isOnlyClient))) {
+                return new FullClientDisk(target.name());
             }
             return new DiskFault(
                     target.name(),

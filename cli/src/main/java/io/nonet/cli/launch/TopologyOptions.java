@@ -88,6 +88,11 @@ public final class TopologyOptions extends CommandOptions {
     private boolean connect;
 
     @Option(
+            names = "--client-disks",
+            description = "Give each client a disk for its allocations, which nonet disk can fill.")
+    private boolean clientDisks;
+
+    @Option(
             names = "--vault",
             arity = "0..1",
             paramLabel = "VERSION",
@@ -163,6 +168,9 @@ public final class TopologyOptions extends CommandOptions {
         }
         if (connect) {
             words.add("--connect");
+        }
+        if (clientDisks) {
+            words.add("--client-disks");
         }
         if (vault != null) {
             words.add(vault.isEmpty() ? "--vault" : "--vault=" + vault);
@@ -428,6 +436,7 @@ public final class TopologyOptions extends CommandOptions {
                 .plainApi(needed.plainApi() || source.plainApi())
                 .offline(needed.offline() || source.offline())
                 .connect(needed.connect() || source.connect())
+                .clientDisks(needed.clientDisks() || source.clientDisks())
                 .vault(needed.vault() || source.vault())
                 .vaultVersion(source.vaultVersion())
                 .configuration(source.configuration().toArray(ConfigurationFile[]::new))
@@ -465,6 +474,7 @@ public final class TopologyOptions extends CommandOptions {
                 .plainApi(topology.plainApi() || plainApi)
                 .offline(topology.offline() || offline)
                 .connect(topology.connect() || connect)
+                .clientDisks(topology.clientDisks() || clientDisks)
                 .vault(topology.vault() || vault != null)
                 .vaultVersion(vault == null || vault.isEmpty() ? topology.vaultVersion() : vault)
                 .build();

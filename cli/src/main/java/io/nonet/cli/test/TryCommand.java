@@ -13,6 +13,7 @@ import io.nonet.junit.ScenarioDescription;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.trial.Trial;
@@ -115,6 +116,13 @@ public final class TryCommand extends CliCommand {
                     + " crash, else not at all.")
     private @Nullable Duration maxOutage;
 
+    @Option(
+            names = "--through",
+            paramLabel = "BALANCER",
+            description =
+                    "traefik or fabio: send requests through a real one that reads the services' own tags, with the host name of their rule.")
+    private @Nullable Balancer through;
+
     @Option(names = "--hold", paramLabel = "TIME", description = "Keep each fault this much longer, such as 60s.")
     private @Nullable Duration hold;
 
@@ -168,6 +176,9 @@ public final class TryCommand extends CliCommand {
             return print(refused, new TryOutput.Setting(List.of(), asked.isEmpty()), Optional.empty(), ExitCode.USAGE);
         }
         Topology topology = fitted.topology();
+        if (through == Balancer.TRAEFIK) {
+            var unused = context.engine().get().prepareTraefik(terminal::say);
+        }
         ScenarioSettings.logNoFailures();
         int clusters = Math.max(1, Math.min(parallel, disturbances.size()));
         int processors = Runtime.getRuntime().availableProcessors();
@@ -227,6 +238,10 @@ public final class TryCommand extends CliCommand {
         List<ServiceRequest> parsed = requests.stream().map(this::request).toList();
         Trial trial = Trial.of(jobs);
         parsed.forEach(trial::request);
+        if (through != null && asked.isEmpty()) {
+            throw wrong("--through: expected with a disturbance, since --against none sends no requests");
+        }
+        Optional.ofNullable(through).ifPresent(trial::through);
         Optional.ofNullable(service).ifPresent(trial::service);
         Optional.ofNullable(requestTimeout).ifPresent(trial::requestTimeout);
         Optional.ofNullable(maxOutage).ifPresent(trial::maxOutage);
@@ -312,6 +327,7 @@ public final class TryCommand extends CliCommand {
         Optional.ofNullable(service).ifPresent(name -> add.accept("--service", name));
         Optional.ofNullable(check).ifPresent(command -> add.accept("--check", "…"));
         Optional.ofNullable(maxOutage).ifPresent(time -> add.accept("--max-outage", word(time)));
+        Optional.ofNullable(through).ifPresent(balancer -> add.accept("--through", balancer.label()));
         Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
         Optional.of(parallel).filter(number -> number > 1).ifPresent(number -> add.accept("--parallel", number));
         settings.cluster().ifPresent(name -> add.accept("--cluster", name));

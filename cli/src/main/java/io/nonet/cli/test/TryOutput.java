@@ -228,6 +228,8 @@ final class TryOutput {
                 .put("id", finding.id())
                 .put("kind", finding.kind())
                 .put("text", finding.text())
+                .put("from", finding.call().map(JobTried.Call::from).orElse(null))
+                .put("to", finding.call().map(JobTried.Call::to).orElse(null))
                 .put("seconds", seconds(finding.duration())));
         ArrayNode singles = row.putArray("singles");
         one.details().stream().flatMap(details -> details.singles().stream()).forEach(single -> singles.addObject()

@@ -1,7 +1,10 @@
 package io.nonet.client.nomad;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.HttpApi;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The services with provider {@code nomad}. */
 public final class Services {
@@ -18,4 +21,20 @@ public final class Services {
 
     /** An instance of a service. */
     public record Instance(String id, String nodeId, String allocId, String address, int port) {}
+
+    /** The names of the services, by namespace. */
+    public Map<String, List<String>> names() {
+        return api.get("/v1/services").send().listOf(JsonNode.class).stream()
+                .collect(Collectors.toMap(
+                        one -> one.path("Namespace").asText(), one -> one.findValuesAsText("ServiceName")));
+    }
+
+    /** The tags of the instances of a service. */
+    public List<String> tags(String service) {
+        return api.get("/v1/service/{service}", service).send().listOf(JsonNode.class).stream()
+                .flatMap(one -> one.path("Tags").valueStream())
+                .map(JsonNode::asText)
+                .distinct()
+                .toList();
+    }
 }

@@ -29,7 +29,9 @@
   };
   document.addEventListener('click', event => {
     const node = event.target.closest('[data-order]');
-    if (node) { order(JSON.parse(node.dataset.order)); }
+    if (!node) { return; }
+    const callers = node.closest('#services') ? { from: at('caller').value, spareChecks: at('spare-checks').checked } : {};
+    order({ ...JSON.parse(node.dataset.order), ...callers });
   });
   at('heal-all').dataset.order = JSON.stringify({ action: 'heal-all' });
 
@@ -68,7 +70,7 @@
   };
   const leader = (state, service) => state.nodes.filter(node => node[service] && node[service].leader).map(node => node.name).join(', ') || 'none';
   // The server checks each part of the cluster separately, so some may be unknown yet.
-  const nothing = { problems: [], nodes: [], allocations: [], faults: [], lost: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
+  const nothing = { problems: [], nodes: [], allocations: [], services: [], faults: [], lost: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
   // While agents do not answer, the readiness check takes long.
   const asOf = state => (Date.parse(state.seenAt) - Date.parse(state.readySeenAt) > 3000 ? `, as of ${state.readySeenAt.slice(11, 19)}` : '');
   const show = news => {
@@ -95,6 +97,15 @@
       return line;
     }));
     put('nodes', state.nodes.map(node => card(node, running.filter(each => each.node === node.name).length)));
+    put('caller', [new Option('everybody', '*'), ...state.services.map(service => new Option(service, `service:${service}`))]);
+    put('services', state.services.length === 0 ? [make('p', 'No job has a service.', 'empty')] : state.services.map(service => {
+      const line = make('div', '', 'agent');
+      const tools = make('span', '', 'do');
+      tools.append(button('Cut', { action: 'cut-service', service }), button('Delay 300 ms', { action: 'slow-service', service }),
+        button('Lose 30 %', { action: 'lossy-service', service }));
+      line.append(make('h3', service), tools);
+      return line;
+    }));
     put('allocations', state.allocations.map(each => {
       const row = make('tr');
       row.append(...[each.job, each.group, each.id.slice(0, 8), each.node, each.desired, each.status].map(text => make('td', text)));

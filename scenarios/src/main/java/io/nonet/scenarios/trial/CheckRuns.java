@@ -103,6 +103,13 @@ final class CheckRuns implements AutoCloseable {
         }
     }
 
+    /** The finished runs that began in this time of the disturbance. */
+    List<Run> between(long from, long to) {
+        return during.stream()
+                .filter(run -> run.start() >= from && run.start() < to)
+                .toList();
+    }
+
     /** Ends the runs during the disturbance, and waits for the last. */
     void end() {
         isEnding = true;
@@ -137,6 +144,20 @@ final class CheckRuns implements AutoCloseable {
             after.add(once(Phase.AFTER));
         }
         return judge(during, after, mayFail, limits);
+    }
+
+    /** The same after a disturbance during which the check may have failed for any time. */
+    List<Finding> afterOutage(int times) {
+        List<Finding> findings = new ArrayList<>();
+        long failed = during.stream().filter(run -> run.error().isPresent()).count();
+        if (failed > 0) {
+            findings.add(Findings.note(
+                    "check-failed",
+                    "your check failed in " + failed + " of " + during.size() + " runs before the jobs were back"));
+        }
+        during.clear();
+        findings.addAll(after(times, true, Limits.DEFAULT));
+        return findings;
     }
 
     /** The start of the first of the runs at the end that all failed; empty if the last one passed. */

@@ -4,6 +4,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.chaos.TaskPartition;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
@@ -12,7 +13,6 @@ import io.nonet.scenarios.Replacement;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -32,6 +32,13 @@ final class ClientFaults {
         untilReplaced(stage, client -> NetworkFault.drop(links(stage, client)), client -> sideBySide(stage));
     }
 
+    static void cutOff(Stage stage) {
+        untilReplaced(stage, client -> TaskPartition.drop(links(stage, stage.leave(client))), away -> {
+            sideBySide(stage);
+            stage.awaitRequestsWithout(away);
+        });
+    }
+
     static void freezeAgent(Stage stage) {
         untilReplaced(
                 stage,
@@ -39,7 +46,7 @@ final class ClientFaults {
                 client -> sideBySide(stage));
     }
 
-    private static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<NodeSpec> onceReplaced) {
+    private static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
         NodeSpec client = stage.pickClient(any -> true);
         Fault chosen = fault.apply(client);
         if (stage.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
@@ -48,21 +55,30 @@ final class ClientFaults {
                             + " also runs the only Vault server, without which no replacement starts. Try this with --layout nine.");
         }
         LeaderFaults.moveNomadsLeaderFrom(stage, client);
-        // A leader that has never heard from a client waits minutes for it.
-        stage.story.await(
-                "wait for a heartbeat of " + client.name(),
-                Polling.SOON.multipliedBy(2),
-                () -> Replacement.expected(stage.cluster, stage.story).awaitHeartbeats(List.of(client)));
+        Away away = Away.of(client);
+        awaitHeartbeats(stage, away);
         stage.withFault(chosen, () -> {
-            stage.waits.forCluster(
-                    "Nomad gives up " + client.name(),
-                    Waits.RECOVERY,
-                    Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
-                            .noneMatch(node -> node.name().equals(client.name()) && node.isReady())));
-            stage.evaluateSkippedJobs();
-            stage.awaitElsewhere(client, Job::notReplaced);
-            onceReplaced.accept(client);
+            awaitReplaced(stage, away);
+            onceReplaced.accept(away);
         });
+    }
+
+    /** A leader that has never heard from a client waits minutes for it. */
+    static void awaitHeartbeats(Stage stage, Away away) {
+        stage.story.await(
+                "wait for a heartbeat of " + away.name(),
+                Polling.SOON.multipliedBy(2),
+                () -> Replacement.expected(stage.cluster, stage.story).awaitHeartbeats(away.clients()));
+    }
+
+    static void awaitReplaced(Stage stage, Away away) {
+        stage.waits.forCluster(
+                "Nomad gives up " + away.name(),
+                Waits.RECOVERY,
+                Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
+                        .noneMatch(node -> away.has(node.name()) && node.isReady())));
+        stage.evaluateSkippedJobs();
+        stage.awaitElsewhere(away, Job::notReplaced);
     }
 
     private static void sideBySide(Stage stage) {

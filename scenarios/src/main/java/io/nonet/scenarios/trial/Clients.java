@@ -1,6 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.client.ClientException;
+import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The clients that send requests to the jobs' services for as long as a trial lasts, and the ports by which a check reaches these. */
 final class Clients implements AutoCloseable {
@@ -53,6 +55,7 @@ final class Clients implements AutoCloseable {
     private final Predicate<String> isDisturbed;
     private final Relay relay;
     private final Mesh mesh;
+    private final Map<Probe, Target> atTheEdge = new HashMap<>();
     private final Set<String> nodeAddresses;
     /** The services that have other addresses. */
     private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
@@ -92,9 +95,41 @@ final class Clients implements AutoCloseable {
         }
     }
 
+    /** Starts a load balancer. Returns the probes, of which those go through it whose services have its tags. */
+    List<Probe> through(Balancer balancer, List<Probe> probes) {
+        Map<Probe, List<String>> tags = new LinkedHashMap<>();
+        Stream.concat(probes.stream(), Probe.ofChecks(jobs.groups()).stream())
+                .forEach(probe -> tags.put(
+                        probe,
+                        probe.lookup().inNomad()
+                                ? nomadOf(probe.service()).services().tags(probe.service())
+                                : cluster.consul().catalog().service(probe.service()).stream()
+                                        .flatMap(one -> one.serviceTags().stream())
+                                        .distinct()
+                                        .toList()));
+        Set<String> namespaces = jobs.all.stream()
+                .map(Job::spec)
+                .filter(spec -> !JobService.inNomad(spec).isEmpty())
+                .map(JobSpec::namespace)
+                .collect(Collectors.toSet());
+        Edge edge = new Story(cluster.timeline())
+                .step("start " + balancer.label(), () -> new Edge(cluster, balancer, tags, namespaces));
+        closers.push(edge::close);
+        List<Probe> routed = probes.stream().map(edge::inFront).toList();
+        routed.stream()
+                .filter(probe -> probe.through().isPresent())
+                .forEach(probe -> atTheEdge.put(probe, edge.target(probe)));
+        return routed;
+    }
+
     private ProbeClient client(Probe probe, Duration timeout) {
+        Optional<Target> edge = Optional.ofNullable(atTheEdge.get(probe));
         ProbeClient client = new ProbeClient(
-                probe.call(), dialer(probe), inTurn(probe, probe.call().port()), timeout, cluster.timeline()::nanos);
+                probe.call(),
+                dialer(probe),
+                edge.isPresent() ? () -> edge : inTurn(probe, probe.call().port()),
+                timeout,
+                cluster.timeline()::nanos);
         // An answer may have a secret in any encoding, or one that an engine has made.
         return cluster.topology().vault() ? client.withoutBodies() : client;
     }
@@ -155,7 +190,9 @@ final class Clients implements AutoCloseable {
         Map<String, InetSocketAddress> addresses = new TreeMap<>();
         for (Probe probe : Probe.ofChecks(jobs.groups())) {
             Probe way = traffic.keySet().stream()
-                            .anyMatch(sent -> sent.isDirect() && sent.service().equals(probe.service()))
+                            .anyMatch(sent -> sent.isDirect()
+                                    && sent.through().isEmpty()
+                                    && sent.service().equals(probe.service()))
                     ? probe.direct()
                     : probe;
             Forwarder forwarder = new Forwarder(dialer(way), inTurn(way, ""));
@@ -261,5 +298,9 @@ final class Clients implements AutoCloseable {
     /** Call it before a node loses power: requests may be relayed by it. */
     void leave(NodeSpec node) {
         relay.leave(cluster, node);
+    }
+
+    void restartRelay() {
+        relay.restart(cluster);
     }
 }

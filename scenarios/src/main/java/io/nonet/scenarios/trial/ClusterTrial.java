@@ -97,7 +97,9 @@ final class ClusterTrial {
             Jobs jobs = Jobs.plan(cluster, trial.files, trial.onlyStarts());
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<Probe> probes = Probe.choose(jobs.groups(), trial.service, trial.requests);
-            queue.removeIf(disturbance -> !disturbance.appliesTo(jobs.groups()));
+            trial.through.ifPresent(balancer -> Edge.requireTags(balancer, probes));
+            queue.removeIf(
+                    disturbance -> !disturbance.appliesTo(jobs.groups()) || !disturbance.appliesTo(cluster.topology()));
             if (queue.isEmpty() && !trial.onlyStarts()) {
                 return Optional.empty();
             }
@@ -169,17 +171,28 @@ final class ClusterTrial {
         Disks disks = new Disks(cluster, jobs);
         Set<String> disturbed = ConcurrentHashMap.newKeySet();
         try (Clients clients = new Clients(cluster, jobs, probes.size(), disturbed::contains);
-                ShortVaultTimers timers = new ShortVaultTimers(cluster)) {
+                ShortTimers timers = new ShortTimers(cluster)) {
             clients.awaitRelay(waits);
-            clients.start(probes, trial.limits.requestTimeout());
+            clients.start(
+                    trial.through.isPresent() ? clients.through(trial.through.get(), probes) : probes,
+                    trial.limits.requestTimeout());
             Map<String, InetSocketAddress> addresses = trial.check.isPresent() ? clients.forward() : Map.of();
             Setup setup = new Setup(
-                    cluster, jobs, clients, disks, trial.limits, trial.service, trial.check, addresses, disturbed);
+                    cluster,
+                    jobs,
+                    clients,
+                    disks,
+                    trial.limits,
+                    trial.service,
+                    trial.check,
+                    addresses,
+                    disturbed,
+                    new ArrayList<>());
             stopProbesThatNeverSucceed(setup);
             boolean isBack = true;
             for (Disturbance next = queue.poll(); next != null; next = queue.poll()) {
                 requireCompleteAnswers();
-                if (next.needsShortVaultTimers()) {
+                if (next.needsShortTimers()) {
                     isBack = timers.apply(jobs, isBack);
                 }
                 isBack = run(setup, next, isBack);
@@ -206,7 +219,9 @@ final class ClusterTrial {
     /** A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a certificate, or listens on loopback. */
     private void stopProbesThatNeverSucceed(Setup setup) {
         Supplier<List<Requests>> silent = () -> setup.requestsSince(0).stream()
-                .filter(requests -> !requests.probe().isChosen() && !requests.anySucceeded())
+                .filter(requests -> !requests.probe().isChosen()
+                        && requests.probe().through().isEmpty()
+                        && !requests.anySucceeded())
                 .toList();
         waits.until(
                 "each service has answered", TO_ANSWER.plus(trial.limits.requestTimeout()), () -> silent.get().stream()
@@ -237,7 +252,17 @@ final class ClusterTrial {
                 if (!isBack) {
                     restart(setup);
                 }
-                round.prepare();
+                if (disturbance.needsDependencies() && setup.dependencies().isEmpty()) {
+                    setup.dependencies()
+                            .addAll(Dependency.watch(cluster, jobs, round::prepare).stream()
+                                    .filter(one -> trial.service
+                                            .map(name -> one.service().equals(name)
+                                                    || one.caller().provides(name))
+                                            .orElse(true))
+                                    .toList());
+                } else {
+                    round.prepare();
+                }
             });
         } catch (InconclusiveException | JobFileException e) {
             if (results.isEmpty() && suspected.isEmpty()) {
@@ -247,6 +272,11 @@ final class ClusterTrial {
             recordForAll(jobs, disturbance, notTheJobsFault(new InconclusiveException(Story.reason(e))));
             return false;
         }
+        if (disturbance.needsDependencies() && setup.dependencies().isEmpty()) {
+            story.warn(
+                    disturbance.label() + " is left out: no service of these jobs was called or looked up by another.");
+            return true;
+        }
         try {
             Outcome outcome = round.run();
             List<JobTried> verdicts = jobs.all.stream()
@@ -254,7 +284,8 @@ final class ClusterTrial {
                     .toList();
             requireCompleteAnswers();
             verdicts.forEach(this::record);
-            return outcome.isBack();
+            outcome.stage().toUndo.forEach(Runnable::run);
+            return outcome.isBack() && outcome.stage().toUndo.isEmpty();
         } catch (RuntimeException | AssertionError e) {
             recordForAll(jobs, disturbance, notTheJobsFault(e));
             return false;
@@ -293,8 +324,8 @@ final class ClusterTrial {
     }
 
     private void record(JobTried result) {
-        // There Nomad's own event names the cause, which lies in the clients' configuration.
-        boolean canBeControlled = !result.disturbance().equals(Disturbance.LOST_VAULT.label());
+        boolean canBeControlled =
+                Disturbance.chosen(result.disturbance()).get(0).hasControl();
         if (untested.isPresent() && result.verdict() == Verdict.FAILED && canBeControlled) {
             story.step(result.disturbance() + ", " + Words.verdict(result) + "; a control follows", () -> {});
             suspected.add(result);

@@ -52,6 +52,13 @@ record Coverage(List<String> asked, List<String> notChecked) {
                         .anyMatch(proxy -> !proxy.routes("").isEmpty()))
                 .forEach(group -> notChecked.add(
                         "the calls of " + group + " through the mesh after its start, unless requests make them"));
+        own.stream()
+                .flatMap(probe -> probe.through().stream())
+                .distinct()
+                .forEach(balancer -> notChecked.add("the settings of your own " + balancer.label()
+                        + (balancer == Balancer.TRAEFIK
+                                ? ": this one learns of changes within 1 s, and by default that takes up to 17 s"
+                                : "")));
         return new Coverage(asked, notChecked);
     }
 }

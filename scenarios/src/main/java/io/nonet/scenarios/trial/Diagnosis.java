@@ -9,10 +9,19 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.trial.JobAdvice.Symptoms;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What one group had to do with its job's verdict, and what to change in it. */
 final class Diagnosis {
+    /** These end tasks without Nomad's asking, or have a finding of their own for that. */
+    private static final Set<Disturbance> ENDING_TASKS = Set.of(
+            Disturbance.RESTARTED_DOCKER,
+            Disturbance.REBOOTED_CLIENT,
+            Disturbance.POWER_OUTAGE,
+            Disturbance.LOST_CONSUL,
+            Disturbance.LOST_VAULT);
+
     private final Setup setup;
     private final Outcome outcome;
     private final Group group;
@@ -39,10 +48,8 @@ final class Diagnosis {
     Causes causes() {
         List<Allocation> allocations = outcome.watch().allocations(group);
         Causes causes = new Causes(group, outcome.before(), allocations, this::output);
-        if ((disturbance == Disturbance.RESTARTED_DOCKER || disturbance == Disturbance.LOST_VAULT)
-                && !outcome.unhealthy().containsKey(job)) {
-            // An engine that restarts ends its containers without Nomad's asking. A template that gave up has its own
-            // finding.
+        if (ENDING_TASKS.contains(disturbance) && !outcome.unhealthy().containsKey(job)) {
+
             causes.findings.removeIf(cause -> cause.id().equals("task-ended"));
         }
         for (Requests some : hasSuffered ? own : List.<Requests>of()) {

@@ -1,7 +1,6 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.internal.SecretRead;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -30,6 +29,16 @@ public enum Disturbance {
     ISOLATED_CLIENT(Kind.GRACEFUL, ClientFaults::isolate),
     /** The client's Nomad agent is frozen until the jobs run elsewhere. */
     FROZEN_AGENT(Kind.GRACEFUL, ClientFaults::freezeAgent),
+    /** The client and its tasks are cut off from everything until the jobs run elsewhere. */
+    CUT_OFF_CLIENT(Kind.CRASH, ClientFaults::cutOff),
+    /** The client loses power, and starts again at once. */
+    REBOOTED_CLIENT(Kind.CRASH, PowerLoss::ofClient),
+    /** All clients of its datacenter lose power until the jobs run elsewhere. Left out if the clients have only one. */
+    LOST_DATACENTER(Kind.CRASH, PowerLoss::ofDatacenter),
+    /** Each service that a group calls answers it late, one after the other. Left out if no group calls or looks up another. */
+    SLOW_DEPENDENCY(Kind.OUTAGE, BrokenDependency::slow),
+    /** The same, but it does not answer at all. */
+    LOST_DEPENDENCY(Kind.OUTAGE, BrokenDependency::cut),
     /** The client's Docker engine restarts. Left out if no task uses the driver {@code docker}. */
     RESTARTED_DOCKER(Kind.CRASH, ClientFaults::restartDocker),
     /** The client's Consul agent dies, and is started again. */
@@ -42,14 +51,20 @@ public enum Disturbance {
     FULL_DISK(Kind.INDIRECT, LeaderFaults::fillConsulsDisk),
     ISOLATED_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.nomadSystem())),
     LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem())),
-    /** Vault is sealed while Nomad rolls out a new version. Like all that follow, it is left out if no task uses Vault. */
+    /** All machines lose power, and start again. */
+    POWER_OUTAGE(Kind.OUTAGE, PowerLoss::ofAll),
+    /** A Consul key or Nomad variable of each template changes. Left out if no template reads one. */
+    CHANGED_KEY(Kind.INDIRECT, ChangedValues::ofKeys),
+    /** Vault is sealed while Nomad rolls out a new version. Like all of Vault, it is left out if no task uses Vault. */
     SEALED_VAULT_UPDATE(Kind.GRACEFUL, SealedVault::update),
     /** Vault is sealed while an operator drains the client. */
     SEALED_VAULT_DRAIN(Kind.GRACEFUL, SealedVault::drain),
+    /** Consul is down for longer than templates retry. From here on the clients have shorter timers. */
+    LOST_CONSUL(Kind.OUTAGE, LongOutage::ofConsul),
     /** Vault is down for longer than templates try to read their secrets again. */
-    LOST_VAULT(Kind.INDIRECT, RenderedSecrets::loseVault),
-    /** A value changes in each secret that templates read. It is not changed back, so this comes last. */
-    CHANGED_SECRET(Kind.INDIRECT, RenderedSecrets::change);
+    LOST_VAULT(Kind.INDIRECT, LongOutage::ofVault),
+    /** A value changes in each secret that templates read.  */
+    CHANGED_SECRET(Kind.INDIRECT, ChangedValues::ofSecrets);
 
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -82,7 +97,7 @@ public enum Disturbance {
     /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
     public Optional<String> lackIn(Topology topology) {
         return switch (this) {
-            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT ->
+            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, CUT_OFF_CLIENT ->
                 lack(topology, Role.NOMAD_CLIENT, 2).or(() -> quorumLost(topology));
             case LOST_CONSUL_AGENT, LOST_DATAGRAMS ->
                 topology.hasConsul() ? quorumLost(topology) : Optional.of("Consul");
@@ -90,8 +105,19 @@ public enum Disturbance {
                 topology.hasConsul() ? lack(topology, Role.CONSUL_SERVER, 3) : Optional.of("Consul");
             case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
             case SEALED_VAULT_DRAIN -> lack(topology, Role.NOMAD_CLIENT, 2);
-            case KILLED_TASK, ROLLING_UPDATE, RESTARTED_DOCKER, SEALED_VAULT_UPDATE, LOST_VAULT, CHANGED_SECRET ->
-                Optional.empty();
+            case REBOOTED_CLIENT -> quorumLost(topology);
+            case LOST_CONSUL -> topology.hasConsul() ? Optional.empty() : Optional.of("Consul");
+            case KILLED_TASK,
+                    ROLLING_UPDATE,
+                    LOST_DATACENTER,
+                    SLOW_DEPENDENCY,
+                    LOST_DEPENDENCY,
+                    POWER_OUTAGE,
+                    CHANGED_KEY,
+                    RESTARTED_DOCKER,
+                    SEALED_VAULT_UPDATE,
+                    LOST_VAULT,
+                    CHANGED_SECRET -> Optional.empty();
         };
     }
 
@@ -111,7 +137,7 @@ public enum Disturbance {
 
     /** Whether Nomad would run the client's instances elsewhere. */
     boolean takesAClientAway() {
-        return Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT)
+        return Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, CUT_OFF_CLIENT)
                 .contains(withoutSeal());
     }
 
@@ -120,8 +146,32 @@ public enum Disturbance {
         return this == SEALED_VAULT_UPDATE ? ROLLING_UPDATE : this == SEALED_VAULT_DRAIN ? DRAINED_CLIENT : this;
     }
 
-    boolean needsShortVaultTimers() {
-        return this == LOST_VAULT || this == CHANGED_SECRET;
+    boolean needsShortTimers() {
+        return compareTo(LOST_CONSUL) >= 0;
+    }
+
+    boolean needsDependencies() {
+        return this == SLOW_DEPENDENCY || this == LOST_DEPENDENCY;
+    }
+
+    boolean makesValuesUp() {
+        return this == CHANGED_KEY || this == CHANGED_SECRET;
+    }
+
+    /** Whether a sound job can show that a failure is not the version's. It has no dependency and no key, and templates give up by design. */
+    boolean hasControl() {
+        return !needsDependencies()
+                && !Set.of(CHANGED_KEY, LOST_CONSUL, LOST_VAULT).contains(this);
+    }
+
+    /** Whether a cluster has anything that it affects. */
+    boolean appliesTo(Topology topology) {
+        return this != LOST_DATACENTER
+                || topology.nomadClients().stream()
+                                .map(topology::datacenter)
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     /** Whether these groups have anything that it affects. */
@@ -130,8 +180,10 @@ public enum Disturbance {
             case RESTARTED_DOCKER -> group.uses("docker");
             case SEALED_VAULT_UPDATE, LOST_VAULT -> group.usesVault();
             case SEALED_VAULT_DRAIN -> group.usesVault() && !group.isSystem;
-            case CHANGED_SECRET ->
-                group.tasks().anyMatch(task -> !SecretRead.of(task).isEmpty());
+            case CHANGED_SECRET -> ChangedValues.readsSecrets(group);
+            case CHANGED_KEY -> ChangedValues.readsKeys(group);
+            case SLOW_DEPENDENCY, LOST_DEPENDENCY ->
+                Dependency.candidates(group, groups).findAny().isPresent();
             default -> true;
         });
     }

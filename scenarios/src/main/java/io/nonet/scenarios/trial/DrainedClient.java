@@ -66,7 +66,7 @@ final class DrainedClient {
         try {
             circumstances.accept(this::begin);
             if (awaitEnd()) {
-                stage.awaitElsewhere(client, Job::unplaced);
+                stage.awaitElsewhere(Away.of(client), Job::unplaced);
             }
             stage.hold();
         } finally {

@@ -29,8 +29,16 @@ final class JobAdvice {
     /** Default of the clients' {@code max_kill_timeout}. */
     private static final long MAX_KILL_TIMEOUT = Duration.ofSeconds(30).toNanos();
     /** Disturbances after which the instances on one client are gone, or cannot be found. */
-    private static final Set<Disturbance> CLIENT_DISTURBANCES =
-            Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, RESTARTED_DOCKER, LOST_CONSUL_AGENT);
+    private static final Set<Disturbance> CLIENT_DISTURBANCES = Set.of(
+            DRAINED_CLIENT,
+            LOST_CLIENT,
+            ISOLATED_CLIENT,
+            FROZEN_AGENT,
+            RESTARTED_DOCKER,
+            LOST_CONSUL_AGENT,
+            Disturbance.CUT_OFF_CLIENT,
+            Disturbance.REBOOTED_CLIENT,
+            Disturbance.LOST_DATACENTER);
 
     private static final Rule ONE_AT_A_TIME = new Rule(
             "update",
@@ -48,6 +56,18 @@ final class JobAdvice {
                     }""");
 
     private static final List<Rule> RULES = List.of(
+            new Rule(
+                    "spread",
+                    "Spread the instances over the datacenters. All of them ran in the one that was lost.",
+                    (symptoms, group, job) -> symptoms.disturbance() == Disturbance.LOST_DATACENTER
+                            && symptoms.silent()
+                            && symptoms.instances() > 1
+                            && group.path("Spreads").isEmpty()
+                            && job.path("Spreads").isEmpty(),
+                    """
+                    spread {
+                      attribute = "${node.datacenter}"
+                    }"""),
             new Rule(
                     "shutdown_delay",
                     "Keep tasks running for a while after Nomad removes their service from Consul. Requests failed"
@@ -127,6 +147,7 @@ final class JobAdvice {
                             && symptoms.silent()
                             && symptoms.instances() > 1
                             && symptoms.onOneClient()
+                            && symptoms.disturbance() != Disturbance.LOST_DATACENTER
                             && group.path("Spreads").isEmpty()
                             && job.path("Spreads").isEmpty(),
                     """

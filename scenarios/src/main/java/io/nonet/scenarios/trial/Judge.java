@@ -120,7 +120,7 @@ final class Judge {
                 .map(Finding::text)
                 .distinct()
                 .collect(Collectors.joining("\n"));
-        if (disturbance == Disturbance.CHANGED_SECRET
+        if (disturbance.makesValuesUp()
                 && !job.substitutes.standIns()
                 && backAfter().isEmpty()) {
             advice.clear();
@@ -179,6 +179,10 @@ final class Judge {
         List<Finding> found = new ArrayList<>();
         outcome.stillFailing(some)
                 .ifPresent(words -> found.add(Findings.failure("not-back", "Requests do not succeed again. " + words)));
+        if (disturbance.kind == Kind.OUTAGE) {
+            findings.addAll(found);
+            return;
+        }
         found.addAll(
                 some.judge(disturbance.kind, setup.instances(probe), limits, request -> isExcused(groups, request)));
         // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
@@ -223,12 +227,14 @@ final class Judge {
     }
 
     private void judgeGroup(Group group) {
+        boolean judgesOutages = disturbance.kind != Kind.OUTAGE;
         group.services.stream()
                 .map(JobService::name)
-                .filter(name -> requests.stream()
-                        .noneMatch(some -> some.probe().service().equals(name)))
+                .filter(name -> judgesOutages
+                        && requests.stream()
+                                .noneMatch(some -> some.probe().service().equals(name)))
                 .forEach(name -> judgeByHealth(group, name));
-        if (group.services.isEmpty() && limits.maxOutage().isPresent()) {
+        if (judgesOutages && group.services.isEmpty() && limits.maxOutage().isPresent()) {
             Duration down = outcome.downFor(group);
             if (down.compareTo(limits.acceptableOutage()) > 0) {
                 findings.add(Findings.failure(

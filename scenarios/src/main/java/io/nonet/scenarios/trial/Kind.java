@@ -7,5 +7,7 @@ enum Kind {
     /** Nomad stops instances: no request may fail. */
     GRACEFUL,
     /** No task is affected: all of them must go on, and no request may fail. */
-    INDIRECT
+    INDIRECT,
+    /** No job can answer all requests. It must come back, and the disturbance itself judges the rest. */
+    OUTAGE
 }

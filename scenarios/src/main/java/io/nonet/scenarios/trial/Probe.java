@@ -25,14 +25,16 @@ import java.util.stream.Stream;
  * @param registrations the blocks in the job files whose instances get it; all have one name and one provider
  * @param isChosen whether the user asked for it; if not, it repeats a check
  * @param isDirect whether it goes to the service's own port, even if that has a sidecar
+ * @param through the load balancer that gets the call, at the call's port
  */
-record Probe(List<JobService> registrations, Call call, boolean isChosen, boolean isDirect) {
+record Probe(
+        List<JobService> registrations, Call call, boolean isChosen, boolean isDirect, Optional<Balancer> through) {
     Probe(List<JobService> registrations, Call call, boolean isChosen) {
-        this(registrations, call, isChosen, false);
+        this(registrations, call, isChosen, false, Optional.empty());
     }
 
     Probe direct() {
-        return new Probe(registrations, call, isChosen, true);
+        return new Probe(registrations, call, isChosen, true, through);
     }
 
     enum Protocol {
@@ -253,6 +255,16 @@ record Probe(List<JobService> registrations, Call call, boolean isChosen, boolea
     /** Such as {@code GET /health of service web}. */
     @Override
     public String toString() {
+        if (through.isPresent()) {
+            return "%s %s://%s%s through %s, of service %s"
+                    .formatted(
+                            call.method(),
+                            call.tls() ? "https" : "http",
+                            call.serverName(),
+                            call.path(),
+                            through.get().label(),
+                            service());
+        }
         return call + (call.protocol() == Protocol.TCP ? " to" : " of") + " service " + service()
                 + (hasSidecar() ? " through the mesh" : "");
     }

@@ -93,6 +93,11 @@ final class Relay implements Dialer, AutoCloseable {
         }
     }
 
+    /** Starts it again if it runs on a node, which was off. */
+    void restart(Cluster cluster) {
+        host.map(cluster::machine).ifPresent(this::runOn);
+    }
+
     /** Whether the relay takes connections. */
     boolean answers() {
         try (Socket socket = socket(Duration.ZERO)) {

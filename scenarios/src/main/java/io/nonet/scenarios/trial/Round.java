@@ -74,7 +74,11 @@ final class Round {
                 // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
                 measureBackAfter(
                         watch,
-                        Math.max(start, disturbance.kind == Kind.INDIRECT ? stage.healedAt() : stage.injectedAt()));
+                        Math.max(
+                                start,
+                                disturbance.kind == Kind.INDIRECT || disturbance.kind == Kind.OUTAGE
+                                        ? stage.healedAt()
+                                        : stage.injectedAt()));
                 disks = compareDisks(disks);
                 if (unhealthy.isPresent() || stage.hasFailure() || stage.isComplete()) {
                     break;
@@ -93,7 +97,9 @@ final class Round {
                     losses,
                     ofCheck,
                     Leftovers.await(cluster, jobs, watch),
-                    clusterWatch.trouble().or(() -> relayFailure(requests)));
+                    clusterWatch
+                            .trouble()
+                            .or(() -> relayFailure(disturbance == Disturbance.POWER_OUTAGE ? List.of() : requests)));
         }
     }
 
@@ -134,6 +140,9 @@ final class Round {
                 .mapToInt(loss -> 2 * loss.getKey().count - 1)
                 .max()
                 .orElse(1);
+        if (disturbance.kind == Kind.OUTAGE) {
+            return check.afterOutage(times);
+        }
         return check.after(times, disturbance.kind != Kind.GRACEFUL || outageAccepted, setup.limits());
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param service the service that disturbances aim at; empty for all
  * @param addresses by which the check reaches the services
  * @param disturbed the names of the nodes that the current disturbance aims at; safe for use by several threads
+ * @param dependencies who calls whom; empty until a disturbance has needed that
  */
 record Setup(
         Cluster cluster,
@@ -26,7 +27,8 @@ record Setup(
         Optional<String> service,
         Optional<JobCheck> check,
         Map<String, InetSocketAddress> addresses,
-        Set<String> disturbed) {
+        Set<String> disturbed,
+        List<Dependency> dependencies) {
     /** The requests of each probe since this moment of the timeline. */
     List<Requests> requestsSince(long nanos) {
         return clients.traffic().entrySet().stream()

@@ -6,6 +6,7 @@ import io.nonet.chaos.Injection;
 import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -13,6 +14,7 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,6 +55,9 @@ final class Stage {
     /** The tasks of each group that are still to be killed. */
     final Map<Group, Deque<String>> tasksToKill = new LinkedHashMap<>();
 
+    /** What must be undone after the verdict, the last change first. */
+    final Deque<Runnable> toUndo = new ArrayDeque<>();
+
     private final Setup setup;
     private final CheckRuns check;
     private final Set<Group> aimedAt = new LinkedHashSet<>();
@@ -61,6 +66,8 @@ final class Stage {
     private final List<String> evidence = new ArrayList<>();
     private final Map<Probe, String> failing = new HashMap<>();
     private long injectedAt;
+    private long provedAt;
+    private long heldUntil;
     private long healedAt;
 
     Stage(Setup setup, CheckRuns check, Random random) {
@@ -149,8 +156,30 @@ final class Stage {
 
     /** A fault that cuts a client's power, without taking Nonet's own clients with it. */
     Fault powerCut(NodeSpec client) {
-        setup.clients().leave(client);
-        return new MachineFault(client.name());
+        return new MachineFault(leave(client).name());
+    }
+
+    /** Lets Nonet's own clients do without a node. Returns it. */
+    NodeSpec leave(NodeSpec node) {
+        setup.clients().leave(node);
+        return node;
+    }
+
+    /** Call it after all nodes were off. */
+    void restartRelay() {
+        setup.clients().restartRelay();
+    }
+
+    List<Dependency> dependencies() {
+        return setup.dependencies();
+    }
+
+    List<Requests> requestsSince(long nanos) {
+        return setup.requestsSince(nanos);
+    }
+
+    void notShown(Job job, String why) {
+        found(job, Findings.note(Findings.NOT_SHOWN, "Not shown for job " + job.id() + ": " + why + "."));
     }
 
     /** Records what shows that the disturbance took effect. From now on the user's check runs. */
@@ -167,6 +196,23 @@ final class Stage {
     /** When a fault was last injected, on the timeline; 0 if none was. */
     long injectedAt() {
         return injectedAt;
+    }
+
+    /** The same for its proof. */
+    long provedAt() {
+        return provedAt;
+    }
+
+    /** Why the user's check failed under the last fault, for each run that did. */
+    List<String> checkErrors() {
+        return check.between(provedAt, heldUntil).stream()
+                .flatMap(run -> run.error().stream())
+                .toList();
+    }
+
+    /** When the healing of the last fault began. */
+    long heldUntil() {
+        return heldUntil;
     }
 
     /** The same for its healing. */
@@ -193,8 +239,8 @@ final class Stage {
     }
 
     /** The same without the wait, for a cluster that is still disturbed in another way. */
-    void during(Fault fault, Runnable meanwhile) {
-        inject(fault, proof -> {
+    Injection during(Fault fault, Runnable meanwhile) {
+        return inject(fault, proof -> {
             tookEffect(proof);
             meanwhile.run();
             hold();
@@ -216,15 +262,39 @@ final class Stage {
         awaitCluster();
     }
 
-    private void inject(Fault fault, Consumer<String> meanwhile) {
+    /** Injects faults in their order, and heals them together, since their targets need each other to start. The action holds them. */
+    void withFaults(List<Fault> faults, String what, Runnable meanwhile) {
+        List<Injection> injections = new ArrayList<>();
+        try {
+            injectedAt = cluster.timeline().nanos();
+            story.step(
+                    "inject the faults",
+                    () -> faults.forEach(
+                            fault -> injections.add(Chaos.on(cluster).inject(fault))));
+            story.step("prove the faults", () -> Parallel.forEach(injections, Injection::awaitEffect));
+            tookEffect(what);
+            meanwhile.run();
+        } finally {
+            story.step("heal the faults", () -> injections.forEach(Injection::heal));
+        }
+        healedAt = cluster.timeline().nanos();
+        story.step("prove that they are healed", () -> injections.forEach(Injection::awaitHealed));
+        awaitCluster();
+    }
+
+    private Injection inject(Fault fault, Consumer<String> meanwhile) {
         String what = fault.kind() + " on " + String.join(", ", fault.targets());
         try (Injection injection =
                 story.step("inject " + what, () -> Chaos.on(cluster).inject(fault))) {
             injectedAt = injection.orderedAt();
-            meanwhile.accept(what + ": " + story.step("prove the fault", injection::awaitEffect));
+            String proof = story.step("prove the fault", injection::awaitEffect);
+            provedAt = cluster.timeline().nanos();
+            meanwhile.accept(what + ": " + proof);
+            heldUntil = cluster.timeline().nanos();
             story.step("heal the fault", injection::heal);
             healedAt = cluster.timeline().nanos();
             story.step("prove that it is healed", injection::awaitHealed);
+            return injection;
         }
     }
 
@@ -250,10 +320,10 @@ final class Stage {
      *
      * @param excused the groups of a job that Nomad does not move
      */
-    void awaitElsewhere(NodeSpec away, Function<Job, Map<Group, String>> excused) {
+    void awaitElsewhere(Away away, Function<Job, Map<Group, String>> excused) {
         // A system job runs once on each client.
         List<Job> moving = jobs.all.stream().filter(job -> !job.isSystem()).toList();
-        Predicate<Allocation> elsewhere = allocation -> !allocation.nodeName().equals(away.name());
+        Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
         Function<Job, Optional<String>> missing = job -> job.shortcomings(elsewhere, excused.apply(job));
         Duration limit = jobs.groups().stream()
                 .map(group -> group.stopsAfterDisconnect().plusSeconds(group.count))
@@ -286,8 +356,8 @@ final class Stage {
      * Waits until requests succeed while a client is still away: its return may hide that they would not. Does nothing if a group cannot
      * run without it.
      */
-    void awaitRequestsWithout(NodeSpec away) {
-        Predicate<Allocation> elsewhere = allocation -> !allocation.nodeName().equals(away.name());
+    void awaitRequestsWithout(Away away) {
+        Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
         if (!hasFailure() && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
             awaitRequests("requests succeed without " + away.name(), true);
         }
@@ -319,7 +389,7 @@ final class Stage {
     }
 
     /** @param noRoom why Nomad cannot place the group; empty if the group asks not to be replaced */
-    private static Finding notMoved(Group group, long placed, NodeSpec away, Optional<String> noRoom) {
+    private static Finding notMoved(Group group, long placed, Away away, Optional<String> noRoom) {
         String meanwhile = (placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count + " instances")
                 + " for as long as " + away.name() + " is away.";
         return noRoom.map(reason -> Findings.note(

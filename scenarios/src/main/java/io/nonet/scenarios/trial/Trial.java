@@ -48,6 +48,7 @@ public final class Trial {
     final List<ServiceRequest> requests = new ArrayList<>();
     Optional<String> service = Optional.empty();
     Optional<JobCheck> check = Optional.empty();
+    Optional<Balancer> through = Optional.empty();
     Limits limits = Limits.DEFAULT;
     long seed;
     boolean hasControl = true;
@@ -140,6 +141,12 @@ public final class Trial {
     /** Sets a check of your own. A run of it that takes longer than a minute is interrupted, and has failed. */
     public Trial check(JobCheck own) {
         check = Optional.of(own);
+        return this;
+    }
+
+    /** Sends the requests of services with its tags through a real load balancer, as a browser would. Only for clusters on Docker. */
+    public Trial through(Balancer balancer) {
+        through = Optional.of(balancer);
         return this;
     }
 

@@ -63,6 +63,9 @@ final class Obstacles {
         for (JsonNode task : JobParts.tasks(job.spec())) {
             ofTask(task, topology).forEach(obstacle -> found.add("task " + text(task, "Name") + " " + obstacle));
         }
+        if (!found.isEmpty()) {
+            TemplateLanguage.doubt(job.spec()).ifPresent(doubt -> found.add("this may not be " + doubt));
+        }
         return found;
     }
 

@@ -129,7 +129,11 @@ enum TemplateLanguage {
                 .filter(text -> text.matches("\\$\\{[a-z]\\w*}"))
                 .findFirst()
                 .map(gap -> "the file as it is meant: " + gap + " looks like a gap of " + TERRAFORM.words
-                        + ", and stays as it is. Render it: " + TERRAFORM.command.replace("%s", "FILE"));
+                        + ", and stays as it is. Render it: " + TERRAFORM.command.replace("%s", "FILE"))
+                .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of " + JINJA.words
+                                + ". Render it: " + JINJA.command.replace("%s", "FILE"))
+                        .filter(any -> spec.json().findValuesAsText("EmbeddedTmpl").stream()
+                                .anyMatch(text -> text.contains("{% include "))));
     }
 
     private static Optional<String> explain(JobFile file, List<String> texts) {

@@ -117,6 +117,7 @@ public final class TopologyFile {
         keys.put("offline", yaml.truth(builder::offline));
         keys.put("connect", yaml.truth(builder::connect));
         keys.put("vault", yaml.truth(builder::vault));
+        keys.put("client-disks", yaml.truth(builder::clientDisks));
         yaml.document(keys);
         try {
             counts.forEach(Runnable::run);

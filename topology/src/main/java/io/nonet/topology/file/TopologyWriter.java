@@ -50,6 +50,7 @@ final class TopologyWriter {
         flag(0, "offline", topology.offline());
         flag(0, "connect", topology.connect());
         flag(0, "vault", topology.vault());
+        flag(0, "client-disks", topology.clientDisks());
         line(0, "versions", "");
         for (Agent agent : Agent.values()) {
             Stream<String> others = topology.nodeVersions().stream()

@@ -27,7 +27,8 @@ public final class Components {
             new Offline(),
             new Connect(),
             new VaultServer(),
-            new VaultAccess());
+            new VaultAccess(),
+            new ClientDisk());
 
     /** The name of Consul's agent in client mode, which is the only agent that is no {@link Role}. */
     public static final String CONSUL_CLIENT = "consul-client";

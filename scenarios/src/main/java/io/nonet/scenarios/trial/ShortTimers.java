@@ -7,6 +7,7 @@ import io.nonet.cluster.Service;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Port;
+import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
@@ -14,14 +15,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Makes templates feel in seconds what happens to Vault. They read a key-value secret again only after minutes or days, which Nomad has no
+ * Makes templates feel in seconds what happens to Consul and Vault. They read a key-value secret again only after minutes or days, which Nomad has no
  * setting for. So a proxy on each client shortens the lease in Vault's answers. The pauses between retries are shortened, too; their
  * number stays.
  */
-final class ShortVaultTimers implements AutoCloseable {
+final class ShortTimers implements AutoCloseable {
     static final Duration LEASE = Duration.ofSeconds(5);
 
-    static final String NOTE =
+    static final String OF_CONSUL =
+            "Nonet shortened a timer that is not the job's own: templates give Consul up within seconds, not after 5 min.";
+
+    static final String OF_VAULT =
             "Nonet shortened timers that are not the job's own: templates read their secrets every " + LEASE.toSeconds()
                     + " s, not every 5 min (version 2) or as their lease says (version 1), and give up within about 1 min, not 6.";
 
@@ -35,7 +39,7 @@ final class ShortVaultTimers implements AutoCloseable {
     private final Cluster cluster;
     private boolean isApplied;
 
-    ShortVaultTimers(Cluster cluster) {
+    ShortTimers(Cluster cluster) {
         this.cluster = cluster;
     }
 
@@ -47,9 +51,13 @@ final class ShortVaultTimers implements AutoCloseable {
         isApplied = true;
         new Story(cluster.timeline())
                 .step(
-                        "shorten the clients' timers for Vault",
+                        "shorten the clients' timers for templates",
                         () -> restartAfter(client -> {
-                            client.write(files());
+                            client.write(List.of(settings()));
+                            if (!cluster.topology().vault()) {
+                                return;
+                            }
+                            client.write(proxy());
                             client.run(
                                     Polling.READY_AGAIN,
                                     "cannot start the proxy for Vault",
@@ -62,7 +70,7 @@ final class ShortVaultTimers implements AutoCloseable {
                         .isEmpty();
     }
 
-    private List<MachineFile> files() {
+    private List<MachineFile> proxy() {
         String proxy =
                 """
                 daemon off; master_process off; pid nginx.pid; events {}
@@ -81,26 +89,29 @@ final class ShortVaultTimers implements AutoCloseable {
                   }
                 }
                 """.formatted(PORT, cluster.vault().machine().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
+        return List.of(
+                new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
+                new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
+    }
+
+    private MachineFile settings() {
+        Topology topology = cluster.topology();
         String settings = """
-                vault { address = "http://127.0.0.1:%d" }
+                %s
                 client {
                   template {
                     %s
-                    vault_retry {
-                      backoff     = "250ms"
-                      max_backoff = "250ms"
-                    }
+                    consul_retry %s
+                    vault_retry %<s
                   }
                 }
                 """.formatted(
-                        PORT,
-                        cluster.topology().acl() && VersionFacts.TEMPLATES_MAY_USE_TOKEN.holdsIn(cluster.topology())
+                        topology.vault() ? "vault { address = \"http://127.0.0.1:" + PORT + "\" }" : "",
+                        topology.acl() && VersionFacts.TEMPLATES_MAY_USE_TOKEN.holdsIn(topology)
                                 ? "use_client_consul_token = true"
-                                : "");
-        return List.of(
-                new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
-                new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700),
-                new MachineFile(SETTINGS, settings, 0600));
+                                : "",
+                        "{\nbackoff = \"250ms\"\nmax_backoff = \"250ms\"\n}");
+        return new MachineFile(SETTINGS, settings, 0600);
     }
 
     /** The number of reads by a client's templates that Vault has not answered. */
@@ -127,10 +138,10 @@ final class ShortVaultTimers implements AutoCloseable {
             if (isApplied) {
                 new Story(cluster.timeline())
                         .step(
-                                "restore the clients' timers for Vault",
+                                "restore the clients' timers for templates",
                                 () -> restartAfter(client -> client.run(
                                         Polling.SOON,
-                                        "cannot remove the proxy for Vault",
+                                        "cannot remove the short timers",
                                         List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS))));
             }
         } finally {

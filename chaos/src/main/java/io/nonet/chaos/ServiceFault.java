@@ -1,0 +1,142 @@
+package io.nonet.chaos;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.TaskOrder;
+import io.nonet.chaos.link.Way;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A fault of the calls to a job's service, in Consul or Nomad. It follows instances and callers that move.
+ *
+ * <pre>{@code
+ * try (Injection slow = chaos.inject(ServiceFault.between("web", "db", new Effect.Latency(ofMillis(300), ZERO)))) {
+ *     slow.awaitEffect();
+ *     // …
+ *     slow.heal();
+ *     slow.requireMetTraffic();
+ * }
+ * }</pre>
+ *
+ * <p>An effect that needs Toxiproxy, such as a latency, first resets the connections that are open.
+ *
+ * @param from the callers: {@code service:NAME}, {@code group:JOB/GROUP}, the name of a node, or {@code *} for all
+ * @param to {@code service:NAME}
+ * @param oneWay if not, and both are services, it also hits the calls of the second to the first
+ * @param sparesChecks whether the instance's own node still reaches it, so that its health checks pass. They always do if the callers are tasks
+ */
+@JsonTypeName("service")
+public record ServiceFault(String from, String to, Effect effect, boolean oneWay, boolean sparesChecks)
+        implements Fault {
+    /** @throws TopologyException if a side has another form, or both are the same */
+    public ServiceFault {
+        requireNonNull(from, "from");
+        requireNonNull(to, "to");
+        requireNonNull(effect, "effect");
+        if (!to.matches("service:\\w[\\w.-]*")) {
+            throw new TopologyException("the side that is called", "service:NAME", to);
+        }
+        if (!from.matches("\\*|(service:)?\\w[\\w.-]*|group:[^`]+/[^`/]+") || from.equals(to)) {
+            throw new TopologyException(
+                    "the callers of " + to, "another service:NAME, group:JOB/GROUP, a node or *", from);
+        }
+    }
+
+    /** An effect on the calls between two services, by their names. */
+    public static ServiceFault between(String caller, String service, Effect effect) {
+        return new ServiceFault(TaskOrder.SERVICE + caller, TaskOrder.SERVICE + service, effect, false, false);
+    }
+
+    /** Drops all calls to a service, also its health checks. */
+    public static ServiceFault isolate(String service) {
+        return new ServiceFault(TaskOrder.ANYONE, TaskOrder.SERVICE + service, new Effect.Drop(), false, false);
+    }
+
+    /** The same fault, but health checks pass. */
+    public ServiceFault sparingChecks() {
+        return new ServiceFault(from, to, effect, oneWay, true);
+    }
+
+    private List<Way> ways() {
+        Way way = new Way(from, to);
+        return oneWay || !from.startsWith(TaskOrder.SERVICE) ? List.of(way) : List.of(way, way.reversed());
+    }
+
+    @Override
+    public String kind() {
+        return effect.kind();
+    }
+
+    @Override
+    public List<String> targets() {
+        return List.of(from + (ways().size() == 1 ? " > " : " | ") + to);
+    }
+
+    @Override
+    public String deed() {
+        return effect + ", calls of tasks" + (sparesChecks ? ", but no health checks" : "");
+    }
+
+    @Override
+    public void check(Topology topology) {
+        if (!from.equals(TaskOrder.ANYONE) && !from.contains(":")) {
+            topology.node(from);
+        }
+    }
+
+    @Override
+    public Footprint footprint() {
+        return new Footprint(Set.copyOf(ways()), false, Set.of(), Set.of());
+    }
+
+    @Override
+    public Mechanism mechanism(Chaos chaos) {
+        return new Calls(chaos);
+    }
+
+    private boolean sharesCallsWith(ServiceFault other) {
+        return ways().stream().anyMatch(own -> other.ways().stream()
+                .anyMatch(way -> own.to().equals(way.to())
+                        && (own.from().equals(way.from())
+                                || List.of(own.from(), way.from()).contains(TaskOrder.ANYONE))));
+    }
+
+    private final class Calls extends TaskMechanism {
+        private final Chaos chaos;
+
+        Calls(Chaos chaos) {
+            super(chaos.cluster, () -> TaskOrder.ofCalls(chaos.cluster, ways(), effect, sparesChecks));
+            this.chaos = chaos;
+        }
+
+        @Override
+        void checkBefore() {
+            for (ActiveFault other : chaos.active()) {
+                if (other.fault() instanceof ServiceFault fault && sharesCallsWith(fault)) {
+                    throw new FaultException("These calls have the fault " + other.id() + " " + fault.description()
+                            + ". Heal it first.");
+                }
+            }
+            super.checkBefore();
+        }
+
+        @Override
+        String awaitHealed() {
+            return super.awaitHealed() + "; " + vacuity().orElse("it met " + packets + " packets of callers");
+        }
+
+        @Override
+        Optional<String> vacuity() {
+            return packets > 0
+                    ? Optional.empty()
+                    : Optional.of("it was vacuous: " + to + " was never called"
+                            + (from.equals(TaskOrder.ANYONE) ? "" : " by " + from) + " while it lasted");
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.nonet.chaos;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
+import io.nonet.chaos.link.TaskOrder;
+import io.nonet.topology.Link;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import java.util.List;
+
+/**
+ * A partition of nodes that also cuts their tasks off from each other. The packets of tasks are dropped, whatever happens to those of the
+ * agents. Tasks on the same node still reach each other.
+ */
+@JsonTypeName("task-partition")
+public record TaskPartition(LinkFault links) implements Fault {
+    /** @throws TopologyException if the fault does not cut all traffic of its links */
+    public TaskPartition {
+        requireNonNull(links, "links");
+        if (!links.effect().cuts() || !links.scope().equals(Scope.ALL)) {
+            throw new TopologyException(
+                    "a partition with tasks",
+                    "a cut of all protocols and agents",
+                    links.effect() + ", " + links.scope());
+        }
+    }
+
+    public static TaskPartition drop(Partition partition) {
+        return new TaskPartition(LinkFault.drop(partition));
+    }
+
+    private NetworkFault ofAgents() {
+        return new NetworkFault(links);
+    }
+
+    @Override
+    public String kind() {
+        return ofAgents().kind();
+    }
+
+    @Override
+    public List<String> targets() {
+        return ofAgents().targets();
+    }
+
+    @Override
+    public String deed() {
+        return ofAgents().deed() + ", tasks too";
+    }
+
+    @Override
+    public void check(Topology topology) {
+        links.check(topology);
+        if (links.partition().ways().stream()
+                .map(way -> List.of(way.from(), way.to()))
+                .filter(ends -> !ends.contains(Link.HOST))
+                .flatMap(List::stream)
+                .noneMatch(node -> topology.node(node).is(Role.NOMAD_CLIENT))) {
+            throw new TopologyException(
+                    "a partition with tasks", "a Nomad client that is cut off from another node", "none");
+        }
+    }
+
+    @Override
+    public Footprint footprint() {
+        return ofAgents().footprint();
+    }
+
+    @Override
+    public Mechanism mechanism(Chaos chaos) {
+        return new Both(chaos);
+    }
+
+    private final class Both extends TaskMechanism {
+        private final Mechanism ofAgents;
+
+        Both(Chaos chaos) {
+            super(chaos.cluster, () -> TaskOrder.ofNodes(chaos.cluster, links.partition()));
+            this.ofAgents = ofAgents().mechanism(chaos);
+        }
+
+        private Mechanism agents() {
+            ofAgents.id = id;
+            return ofAgents;
+        }
+
+        @Override
+        void checkApplies() {
+            check(traffic.cluster().topology());
+            agents().checkApplies();
+        }
+
+        @Override
+        void checkBefore() {
+            agents().checkBefore();
+            super.checkBefore();
+        }
+
+        @Override
+        void inject() {
+            super.inject();
+            agents().inject();
+        }
+
+        @Override
+        boolean isLost() {
+            return super.isLost() || agents().isLost();
+        }
+
+        @Override
+        void heal() {
+            super.heal();
+            agents().heal();
+        }
+
+        @Override
+        String awaitEffect() {
+            return agents().awaitEffect() + "; tasks: " + super.awaitEffect();
+        }
+
+        @Override
+        String awaitHealed() {
+            return agents().awaitHealed() + "; tasks: " + super.awaitHealed();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.nonet.scenarios.trial;
+
+import io.nonet.topology.NodeSpec;
+import java.util.List;
+
+/**
+ * Clients that a disturbance has taken away.
+ *
+ * @param name for messages
+ */
+record Away(String name, List<NodeSpec> clients) {
+    static Away of(NodeSpec client) {
+        return new Away(client.name(), List.of(client));
+    }
+
+    boolean has(String node) {
+        return clients.stream().anyMatch(client -> client.name().equals(node));
+    }
+}

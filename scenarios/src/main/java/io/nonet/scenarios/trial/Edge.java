@@ -1,0 +1,277 @@
+package io.nonet.scenarios.trial;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.Json;
+import io.nonet.client.consul.AgentServices;
+import io.nonet.client.consul.ServiceRegistration;
+import io.nonet.client.nomad.Namespaces;
+import io.nonet.cluster.Access;
+import io.nonet.cluster.Cluster;
+import io.nonet.docker.DockerProvisioner;
+import io.nonet.docker.SideContainer;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation.LogLine;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Port;
+import io.nonet.topology.config.MachineFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** A real Traefik or Fabio beside the cluster, which reads the jobs' own tags. It reaches only the nodes. */
+final class Edge implements AutoCloseable {
+    private static final int FIRST_PORT = 9000;
+    private static final String FOLDER = "/etc/edge/";
+
+    /** The service in Consul whose tags define what other jobs of the real cluster would. */
+    private static final String STAND_INS = "nonet-middlewares";
+
+    private final Cluster cluster;
+    private final Balancer balancer;
+    private final Map<Probe, List<String>> tags;
+    private final List<String> entryPoints;
+    private final Story story;
+    private final SideContainer container;
+    private boolean hasStandIns;
+
+    /** @param tags of each probe's service, as they are registered */
+    Edge(Cluster cluster, Balancer balancer, Map<Probe, List<String>> tags, Set<String> namespaces) {
+        this.cluster = cluster;
+        this.balancer = balancer;
+        this.tags = tags;
+        this.story = new Story(cluster.timeline());
+        this.entryPoints = Stream.concat(Stream.of("nonet"), named("entrypoints"))
+                .distinct()
+                .toList();
+        Access access = cluster.directory().read();
+        List<MachineFile> files = new ArrayList<>(List.of(
+                file("ca.pem", access.caCertificatePem()),
+                file("client.pem", access.operator().certificatePem()),
+                file("key.pem", access.operator().privateKeyPem())));
+        boolean isTraefik = balancer == Balancer.TRAEFIK;
+        files.addAll(
+                isTraefik
+                        ? List.of(file("traefik.yaml", traefik(namespaces)), file("others.yaml", standIns()))
+                        : List.of(file("fabio.properties", fabio())));
+        this.container = SideContainer.startConfined(
+                cluster,
+                "edge",
+                isTraefik
+                        ? Optional.of(DockerProvisioner.connect().prepareTraefik(line -> story.step(line, () -> {})))
+                        : Optional.empty(),
+                files,
+                isTraefik
+                        ? List.of("traefik", "--configFile", FOLDER + "traefik.yaml")
+                        : List.of("fabio", "-cfg", FOLDER + "fabio.properties"));
+    }
+
+    /** @throws JobFileException if no service would get its requests through it */
+    static void requireTags(Balancer balancer, List<Probe> probes) {
+        if (probes.stream().noneMatch(probe -> route(
+                        balancer,
+                        probe,
+                        JobParts.values(probe.registrations().get(0).json().path("Tags"))
+                                .toList())
+                .isPresent())) {
+            throw new JobFileException(
+                    "--through " + balancer.label() + ": no service with a port has a tag for HTTP, such as "
+                            + (balancer == Balancer.TRAEFIK
+                                    ? "traefik.http.routers.web.rule=Host(`web.example`)"
+                                    : "urlprefix-web.example/, and is in Consul"));
+        }
+    }
+
+    private static Optional<EdgeRoute> route(Balancer balancer, Probe probe, List<String> tags) {
+        return EdgeRoute.of(balancer, probe.service(), tags)
+                .filter(any -> balancer == Balancer.TRAEFIK || !probe.lookup().inNomad());
+    }
+
+    /** The probe as a browser would send it; itself if its service has no route. */
+    Probe inFront(Probe probe) {
+        return route(balancer, probe, requireNonNull(tags.get(probe)))
+                .map(route -> {
+                    Probe.Call own = probe.call();
+                    boolean isRequest = probe.speaksHttp() && own.port().isEmpty();
+                    String path = isRequest ? own.path() : "/";
+                    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+                    headers.putAll(own.headers());
+                    headers.put("Host", List.of(route.host()));
+                    return new Probe(
+                            probe.registrations(),
+                            new Probe.Call(
+                                    Probe.Protocol.HTTP,
+                                    route.tls(),
+                                    isRequest ? own.method() : "GET",
+                                    probe.isChosen() && path.startsWith(route.prefix()) ? path : route.pathFor(path),
+                                    own.body(),
+                                    headers,
+                                    Integer.toString(FIRST_PORT + Math.max(0, entryPoints.indexOf(route.entryPoint()))),
+                                    route.host().replaceFirst(":.*", "").replaceAll("[^\\w.-]", "")),
+                            probe.isChosen(),
+                            true,
+                            Optional.of(balancer));
+                })
+                .orElse(probe);
+    }
+
+    Target target(Probe probe) {
+        return new Target(
+                balancer.label(),
+                container.networkAddress(),
+                Integer.parseInt(probe.call().port()));
+    }
+
+    /** What the tags of this kind name, such as {@code middlewares}. */
+    private Stream<String> named(String kind) {
+        return settings()
+                .filter(tag ->
+                        tag.getKey().startsWith("traefik.http.") && tag.getKey().endsWith("." + kind))
+                .flatMap(tag -> EdgeRoute.list(tag.getValue()))
+                .distinct();
+    }
+
+    private Stream<Map.Entry<String, String>> settings() {
+        return tags.values().stream().flatMap(own -> EdgeRoute.settings(own).entrySet().stream());
+    }
+
+    /** JSON is YAML, too. */
+    private String traefik(Set<String> namespaces) {
+        ObjectNode config = Json.object();
+        config.putObject("global").put("checkNewVersion", false);
+        config.putObject("log").put("noColor", true);
+        config.putObject("serversTransport").put("insecureSkipVerify", true);
+        if (settings()
+                .anyMatch(
+                        tag -> tag.getKey().endsWith(".rule")
+                                && tag.getValue()
+                                        .matches(
+                                                ".*((Host|Path\\w*|Method)\\([^)]*(`\\s*,|\\{[a-z])|Regexp\\(`[^`]*\\{[a-z]|Headers).*"))) {
+            config.putObject("core").put("defaultRuleSyntax", "v2");
+        }
+        entryPoints.forEach(name -> config.withObjectProperty("entryPoints")
+                .putObject(name)
+                .put("address", ":" + (FIRST_PORT + entryPoints.indexOf(name))));
+        ObjectNode providers = config.putObject("providers").put("providersThrottleDuration", "100ms");
+        providers.putObject("file").put("filename", FOLDER + "others.yaml");
+        if (cluster.topology().hasConsul()) {
+            ObjectNode consul = providers
+                    .putObject("consulCatalog")
+                    .put("refreshInterval", "500ms")
+                    .put("serviceName", Mesh.CALLER)
+                    .put("connectAware", cluster.topology().connect());
+            endpoint(consul, Agent.CONSUL)
+                    .put("scheme", "https")
+                    .put("address", address(Agent.CONSUL, Port.CONSUL_HTTPS));
+        }
+        if (!namespaces.isEmpty()) {
+            ObjectNode nomad = providers.putObject("nomad").put("refreshInterval", "500ms");
+            if (!namespaces.equals(Set.of(Namespaces.DEFAULT))) {
+                namespaces.forEach(nomad.putArray("namespaces")::add);
+            }
+            endpoint(nomad, Agent.NOMAD).put("address", "https://" + address(Agent.NOMAD, Port.NOMAD_HTTPS));
+        }
+        return config.toString();
+    }
+
+    private ObjectNode endpoint(ObjectNode provider, Agent agent) {
+        ObjectNode endpoint = provider.putObject("endpoint");
+        cluster.operatorToken(agent).ifPresent(token -> endpoint.put("token", token));
+        endpoint.putObject("tls")
+                .put("ca", FOLDER + "ca.pem")
+                .put("cert", FOLDER + "client.pem")
+                .put("key", FOLDER + "key.pem");
+        return endpoint;
+    }
+
+    private String address(Agent agent, Port port) {
+        return cluster.machine(cluster.topology().nodes(agent.servers()).get(0)).address() + ":" + port.number();
+    }
+
+    /** Traefik drops a router that names something unknown. So what the jobs do not define is defined to do nothing. */
+    private String standIns() {
+        ObjectNode config = Json.object();
+        List<String> inConsul = new ArrayList<>();
+        named("middlewares").forEach(full -> {
+            String name = full.replaceFirst("@.*", "");
+            if (full.endsWith("@file")
+                    || settings().noneMatch(tag -> tag.getKey()
+                            .startsWith("traefik.http.middlewares." + name.toLowerCase(Locale.ROOT) + "."))) {
+                story.warn("None of these jobs defines Traefik's middleware " + full + ", so it is not tested.");
+                config.withObject("/http/middlewares")
+                        .withObjectProperty(name)
+                        .withObject("/headers/customRequestHeaders")
+                        .put("X-Nonet", "1");
+                if (!full.endsWith("@file")) {
+                    inConsul.add("traefik.http.middlewares." + name + ".headers.customrequestheaders.X-Nonet=1");
+                }
+            }
+        });
+        named("serverstransport").forEach(name -> config.withObject("/http/serversTransports")
+                .putObject(name.replaceFirst("@.*", ""))
+                .put("insecureSkipVerify", true));
+        Stream.concat(Stream.of("nonet"), named("options")).forEach(name -> config.withObject("/tls/options")
+                .putObject(name.replaceFirst("@.*", ""))
+                .put("minVersion", "VersionTLS12"));
+        hasStandIns = !inConsul.isEmpty() && cluster.topology().hasConsul();
+        if (hasStandIns) {
+            servers()
+                    .forEach(agent -> agent.register(
+                            ServiceRegistration.of(STAND_INS, 1).withTags(inConsul.toArray(String[]::new))));
+        }
+        return config.toString();
+    }
+
+    private Stream<AgentServices> servers() {
+        return cluster.topology().consulServers().stream()
+                .map(server -> cluster.consul(server).services());
+    }
+
+    private String fabio() {
+        return """
+                proxy.addr = :%d
+                proxy.strategy = rr
+                ui.addr = 127.0.0.1:9998
+                log.level = WARN
+                registry.consul.addr = https://%s
+                registry.consul.token = %s
+                registry.consul.tls.cafile = %sca.pem
+                registry.consul.tls.certfile = %<sclient.pem
+                registry.consul.tls.keyfile = %<skey.pem
+                registry.consul.register.enabled = false
+                """.formatted(
+                        FIRST_PORT,
+                        address(Agent.CONSUL, Port.CONSUL_HTTPS),
+                        cluster.operatorToken(Agent.CONSUL).orElse(""),
+                        FOLDER);
+    }
+
+    private static MachineFile file(String name, String content) {
+        return new MachineFile(FOLDER + name, content, 0600);
+    }
+
+    /** Keeps its errors in the run. */
+    @Override
+    public void close() {
+        try (container) {
+            container
+                    .log()
+                    .lines()
+                    .map(line -> line.replaceFirst("^[\\d/:TZ -]+", ""))
+                    .distinct()
+                    .limit(50)
+                    .forEach(line -> cluster.timeline().record(new LogLine("edge", balancer.label(), line)));
+            if (hasStandIns) {
+                servers().forEach(agent -> agent.deregister(STAND_INS));
+            }
+        }
+    }
+}

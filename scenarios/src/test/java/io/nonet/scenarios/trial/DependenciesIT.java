@@ -1,0 +1,47 @@
+package io.nonet.scenarios.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.NonetTest;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stack with time-outs and retries, and one without, side by side. */
+@NonetTest
+class DependenciesIT {
+    @ParameterizedTest
+    @ValueSource(strings = {"raw_exec", "docker", "bridge"})
+    void onlyTheCallerWithTimeOutsSurvives(String kind, Cluster cluster) {
+        TrialResult result = Trial.of(Stream.concat(
+                                Stacks.of(cluster, "careful", kind, true).stream(),
+                                Stacks.of(cluster, "naive", kind, false).stream())
+                        .toList())
+                .request("careful-web GET /")
+                .request("naive-web GET /")
+                .against(Disturbance.SLOW_DEPENDENCY, Disturbance.LOST_DEPENDENCY)
+                .run(cluster);
+
+        assertThat(result.disturbances()).as(result.reason()).hasSize(8).allSatisfy(one -> assertThat(one.verdict())
+                .isEqualTo(one.details().orElseThrow().job().equals("naive-web") ? Verdict.FAILED : Verdict.PASSED));
+        assertThat(result.findings("dependency"))
+                .hasSize(4)
+                .map(finding -> finding.call().orElseThrow())
+                .containsOnly(
+                        new JobTried.Call("careful-web", "careful-db"), new JobTried.Call("naive-web", "naive-db"));
+    }
+
+    @Test
+    void aDependencyThatNoRequestNeedsIsNotSurvived(Cluster cluster) {
+        TrialResult result = Trial.of(Stacks.of(cluster, "idle", "raw_exec", false))
+                .against(Disturbance.LOST_DEPENDENCY)
+                .run(cluster);
+
+        assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+    }
+}

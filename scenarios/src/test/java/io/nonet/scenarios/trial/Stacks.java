@@ -1,0 +1,29 @@
+package io.nonet.scenarios.trial;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.scenarios.internal.SoundJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.topology.Driver;
+import java.util.List;
+
+/** Two jobs, of which {@code NAME-web} calls {@code NAME-db}. */
+final class Stacks {
+    private Stacks() {}
+
+    /**
+     * The files, that of {@code db} first.
+     *
+     * @param kind {@code raw_exec}, {@code docker}, or {@code bridge}, whose services Nomad lists
+     */
+    static List<JobFile> of(Cluster cluster, String name, String kind, boolean isCareful) {
+        if (kind.equals("docker")) {
+            var unused = SoundJob.of(Driver.DOCKER).prepare(cluster);
+        }
+        JobFile file =
+                JobFile.shipped("stack").withVariable("name", name).withVariable("careful", String.valueOf(isCareful));
+        JobFile ofKind = kind.equals("bridge")
+                ? file.withVariable("mode", kind).withVariable("provider", "nomad")
+                : file.withVariable("driver", kind);
+        return List.of(ofKind.withVariable("part", "db"), ofKind.withVariable("part", "web"));
+    }
+}

@@ -1,0 +1,46 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+
+/** A file system for a client's allocations, in a sparse file, so that it can be full while the host's is not. */
+public final class ClientDisk implements Component {
+    public static final String FOLDER = "/var/lib/nomad/alloc";
+
+    ClientDisk() {}
+
+    @Override
+    public String name() {
+        return "disk";
+    }
+
+    @Override
+    public boolean isChosenByName() {
+        return false;
+    }
+
+    @Override
+    public boolean runsOn(Topology topology, NodeSpec node) {
+        return topology.clientDisks() && node.is(Role.NOMAD_CLIENT);
+    }
+
+    /** A container does not see the kernel's loop devices. The one that it takes is released with its mount. */
+    @Override
+    public void write(NodeFiles files) {
+        files.beforeNomad.add("mount:" + FOLDER);
+        files.service(name(), """
+                set -e
+                disk=/var/lib/nonet-disk
+                [ -e $disk ] || { mkfs.ext4 -qF -m 0 -J size=16 -E lazy_itable_init,lazy_journal_init $disk.new 20G && mv $disk.new $disk; }
+                [ -e /dev/loop-control ] || mknod /dev/loop-control c 10 237
+                if ! mountpoint -q %1$s; then
+                    device=$(losetup --find | cut -d ' ' -f 1)
+                    [ -e $device ] || mknod $device b $(tr : ' ' </sys/block/${device#/dev/}/dev)
+                    mkdir -p %1$s
+                    mount -o loop,noinit_itable $disk %1$s
+                fi
+                exec sleep infinity
+                """.formatted(FOLDER));
+    }
+}
