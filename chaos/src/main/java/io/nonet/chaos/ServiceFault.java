@@ -2,6 +2,8 @@ package io.nonet.chaos;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.TaskOrder;
@@ -46,6 +48,18 @@ public record ServiceFault(String from, String to, Effect effect, boolean oneWay
             throw new TopologyException(
                     "the callers of " + to, "another service:NAME, group:JOB/GROUP, a node or *", from);
         }
+    }
+
+    /** A mapper would take a missing {@code boolean} for false. */
+    @JsonCreator
+    static ServiceFault fromJson(
+            @JsonProperty("from") String from,
+            @JsonProperty("to") String to,
+            @JsonProperty("effect") Effect effect,
+            @JsonProperty("oneWay") Boolean oneWay,
+            @JsonProperty("sparesChecks") Boolean sparesChecks) {
+        return new ServiceFault(
+                from, to, effect, requireNonNull(oneWay, "oneWay"), requireNonNull(sparesChecks, "sparesChecks"));
     }
 
     /** An effect on the calls between two services, by their names. */
