@@ -212,8 +212,7 @@ public final class PartitionCommand extends FaultCommand {
         return cluster.cluster().topology().nodes().stream().map(NodeSpec::name).toList();
     }
 
-    /** The partition between nodes that are separated by {@code /}. */
-    /** The words of each side. */
+    /** The words of each side; {@code /} separates the sides. */
     private List<List<String>> sides() {
         List<List<String>> sides = new ArrayList<>(List.of(new ArrayList<>()));
         for (String word : words) {

@@ -88,11 +88,7 @@ final class BrokenDependency {
                         .filter(request ->
                                 request.startNanos() + request.latency().toNanos() < stage.heldUntil())
                         .toList());
-        boolean isBack = stage.jobs
-                .awaitHealthy("the jobs are healthy again and stay so", stage.limits.extend(Waits.RECOVERY))
-                .isEmpty();
-        stage.awaitRequests("requests succeed again", isBack);
-        isBack &= stage.failing().isEmpty();
+        boolean isBack = stage.awaitBack().isEmpty() && stage.failing().isEmpty();
         stage.checkErrors().stream()
                 .findFirst()
                 .ifPresent(error -> note(false, "", "failed your check (" + error + ")"));

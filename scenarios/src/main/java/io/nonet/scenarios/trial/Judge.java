@@ -123,9 +123,7 @@ final class Judge {
         if (disturbance.makesValuesUp()
                 && !job.substitutes.standIns()
                 && backAfter().isEmpty()) {
-            advice.clear();
-            findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
-            return inconclusive(
+            return excused(
                     Findings.NOT_SHOWN,
                     "The job does not work with the value that Nonet made up, which may be right. --stand-ins tests its templates alone.\n"
                             + failures);
@@ -139,9 +137,7 @@ final class Judge {
             return new Ruling(Verdict.FAILED, failures);
         }
         if (Findings.anyFailure(findings)) {
-            advice.clear();
-            findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
-            return inconclusive(
+            return excused(
                     "cluster-trouble", ClusterWatch.excuse(outcome.trouble().orElseThrow(), failures));
         }
         Optional<Finding> notShown = findings.stream()
@@ -166,6 +162,13 @@ final class Judge {
                             + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "") + "--check COMMAND.");
         }
         return new Ruling(Verdict.PASSED, outcome.stage().evidence());
+    }
+
+    /** Withdraws what blames the job. */
+    private Ruling excused(String id, String reason) {
+        advice.clear();
+        findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
+        return inconclusive(id, reason);
     }
 
     private Ruling inconclusive(String id, String reason) {

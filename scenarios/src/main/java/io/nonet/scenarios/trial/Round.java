@@ -68,9 +68,7 @@ final class Round {
             for (int time = 1; time <= MOST_REPEATS; time++) {
                 long start = now();
                 disturbance.action.accept(stage);
-                unhealthy = jobs.awaitHealthy(
-                        "the jobs are healthy again and stay so", setup.limits().extend(Waits.RECOVERY));
-                stage.awaitRequests("requests succeed again", unhealthy.isEmpty());
+                unhealthy = stage.awaitBack();
                 // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
                 measureBackAfter(
                         watch,

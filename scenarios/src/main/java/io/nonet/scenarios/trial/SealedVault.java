@@ -52,10 +52,10 @@ final class SealedVault {
                             || !job.unplaced().isEmpty())));
             stage.waits.hold("Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
             for (Job job : hit) {
+                Optional<Allocation> waiting = withoutToken(job, old);
                 stage.found(
                         job,
-                        withoutToken(job, old)
-                                .map(
+                        waiting.map(
                                         one -> Findings.note(
                                                 "no-token",
                                                 "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed; --hold seals it for longer."))
@@ -63,7 +63,7 @@ final class SealedVault {
                                         Findings.NOT_SHOWN,
                                         "The seal was not shown to matter: no new instance of job " + job.id()
                                                 + " needed a token meanwhile.")));
-                withoutToken(job, old).ifPresent(one -> stage.tookEffect(Job.name(one) + " got no token"));
+                waiting.ifPresent(one -> stage.tookEffect(Job.name(one) + " got no token"));
             }
         });
     }

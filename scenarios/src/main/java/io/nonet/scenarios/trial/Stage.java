@@ -298,6 +298,14 @@ final class Stage {
         }
     }
 
+    /** Waits until the jobs are healthy and requests succeed. Returns why the jobs are not healthy; empty if they are. */
+    Optional<String> awaitBack() {
+        Optional<String> unhealthy =
+                jobs.awaitHealthy("the jobs are healthy again and stay so", limits.extend(Waits.RECOVERY));
+        awaitRequests("requests succeed again", unhealthy.isEmpty());
+        return unhealthy;
+    }
+
     private void awaitCluster() {
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));

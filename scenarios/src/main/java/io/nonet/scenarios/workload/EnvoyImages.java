@@ -18,9 +18,6 @@ public final class EnvoyImages {
     /** The environment variable with an image that takes the place of Nomad's choice. */
     public static final String VARIABLE = "NONET_ENVOY_IMAGE";
 
-    private static final String SIDECAR = "${meta.connect.sidecar_image}";
-    private static final String GATEWAY = "${meta.connect.gateway_image}";
-
     private EnvoyImages() {}
 
     /**
@@ -29,7 +26,7 @@ public final class EnvoyImages {
      * @throws EnvironmentUnusableException if an image is not to be had
      */
     public static void provide(Cluster cluster) {
-        provide(cluster, List.of(SIDECAR, GATEWAY));
+        provide(cluster, List.of(MeshProxy.SIDECAR_IMAGE, MeshProxy.GATEWAY_IMAGE));
         JobImages.providePause(cluster);
     }
 

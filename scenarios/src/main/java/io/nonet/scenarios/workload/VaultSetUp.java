@@ -123,9 +123,10 @@ final class VaultSetUp {
                         () -> machine.exec(
                                 SCRIPT_LIMIT.plus(Polling.SOON),
                                 List.of("sh", "-c", run, folder, Long.toString(SCRIPT_LIMIT.toSeconds()))));
-        Engines engines = new Engines(vault.mounts());
-        vault.mounts().keySet().forEach(mount -> engines.find(mount + "/any")
-                .ifPresent(any -> hideBelow(mount, any.version(), "")));
+        Map<String, JsonNode> mounts = vault.mounts();
+        Engines engines = new Engines(mounts);
+        mounts.keySet()
+                .forEach(mount -> engines.find(mount + "/any").ifPresent(any -> hideBelow(mount, any.version(), "")));
         if (!result.succeeded()) {
             throw new JobFileException("--vault-setup: the script "
                     + (result.exitCode() == 124 ? "did not end within 2 min" : result.ending())

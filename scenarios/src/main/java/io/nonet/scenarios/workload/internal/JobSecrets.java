@@ -65,8 +65,9 @@ public final class JobSecrets {
 
     /** What a Vault with only the given secrets lacks. */
     public List<String> missing() {
-        Map<Secret, ObjectNode> values = givenIn(engines());
-        return missing(engines(), secret -> Optional.ofNullable(values.get(secret)));
+        Engines engines = engines();
+        Map<Secret, ObjectNode> values = givenIn(engines);
+        return missing(engines, secret -> Optional.ofNullable(values.get(secret)));
     }
 
     /** What the templates would wait for or render as {@code <no value>}, each with the option that gives it. */

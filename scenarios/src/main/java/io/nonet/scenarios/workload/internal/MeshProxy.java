@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param service the service's block
  */
 public record MeshProxy(Kind kind, JsonNode service) {
+    public static final String SIDECAR_IMAGE = "${meta.connect.sidecar_image}";
+    public static final String GATEWAY_IMAGE = "${meta.connect.gateway_image}";
+
     /** Nomad names its task after this. */
     public enum Kind {
         PROXY("/SidecarService"),
@@ -79,8 +82,7 @@ public record MeshProxy(Kind kind, JsonNode service) {
 
     /** The name of its image, with Nomad's variables. */
     public String image() {
-        return task().at("/Config/image")
-                .asText(kind == Kind.PROXY ? "${meta.connect.sidecar_image}" : "${meta.connect.gateway_image}");
+        return task().at("/Config/image").asText(kind == Kind.PROXY ? SIDECAR_IMAGE : GATEWAY_IMAGE);
     }
 
     /** Its routes, as seen from a datacenter of Consul, whose name is empty if it is not known. */
