@@ -97,7 +97,8 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
 
     /** Records the leader on the timeline, from which the report draws its lane of leaders. Returns its term. */
     public long recordLeader(NodeSpec leader) {
-        long term = system.raft(leader).term();
+        long term =
+                log(leader).termAsLeader().orElseGet(() -> system.raft(leader).term());
         cluster.timeline()
                 .record(new LeaderChanged(
                         system.name(), Optional.of(leader.name()), Optional.of(term), Optional.empty()));

@@ -5,13 +5,15 @@ import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
  * What the log of a server says about its Raft.
  *
- * <p>The state of an isolated server is read from here, not from its API: Consul's agent does not answer while it registers something
- * ({@code local.State.SyncChanges} holds its lock while it calls the leader), and where packets are dropped that takes up to a minute.
+ * <p>During a fault, state and term are read from here, not from the API: Consul's agent does not answer while it registers something
+ * ({@code local.State.SyncChanges} holds its lock while it calls the leader), and if that is frozen or cut off, the call takes up to a
+ * minute. The agent may have become the new leader meanwhile.
  */
 public record RaftLog(String text) {
     /** The log message of HashiCorp's Raft when a server becomes a follower, candidate or leader. */
@@ -27,6 +29,14 @@ public record RaftLog(String text) {
     /** The state that the server entered last, such as {@code candidate}; empty if it logged none. */
     public Optional<String> lastState() {
         return NEW_STATE.matcher(text).results().map(state -> state.group(1)).reduce((earlier, later) -> later);
+    }
+
+    /** The term in which the server leads; empty if it does not, or the log lacks its election. */
+    public Optional<Long> termAsLeader() {
+        List<MatchResult> states = NEW_STATE.matcher(text).results().toList();
+        return states.size() < 2 || !states.get(states.size() - 1).group(1).equals("leader")
+                ? Optional.empty()
+                : Optional.ofNullable(states.get(states.size() - 2).group(2)).map(Long::parseLong);
     }
 
     /**

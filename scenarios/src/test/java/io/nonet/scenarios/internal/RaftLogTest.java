@@ -38,4 +38,16 @@ class RaftLogTest {
         assertThat(new RaftLog("").lastState()).isEmpty();
         assertThat(new RaftLog("").holdsPreVotes(0)).isEmpty();
     }
+
+    @Test
+    void aLeaderHasTheTermOfItsLastCandidacy() {
+        String won = """
+                [INFO]  agent.server.raft: entering candidate state: node="Node at 10.0.0.4:8300 [Candidate]" term=15
+                [INFO]  agent.server.raft: entering leader state: leader="Node at 10.0.0.4:8300 [Leader]"
+                """;
+
+        assertThat(new RaftLog(LOST_LEADER + won).termAsLeader()).contains(15L);
+        assertThat(new RaftLog(won + LOST_LEADER).termAsLeader()).isEmpty();
+        assertThat(new RaftLog(won.substring(won.indexOf('\n'))).termAsLeader()).isEmpty();
+    }
 }
