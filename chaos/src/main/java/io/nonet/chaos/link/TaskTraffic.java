@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
+import io.nonet.client.nomad.NomadAcl;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
@@ -30,6 +31,7 @@ public record TaskTraffic(Cluster cluster) {
     static final String PROXIES = "tasks.";
 
     private static final String FOLDER = "/var/lib/nonet-task-traffic/";
+    private static final String TOKEN = "nonet-task-traffic";
     private static final String WATCH = "watch";
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -64,9 +66,9 @@ public record TaskTraffic(Cluster cluster) {
             }
         }
         if (cluster.topology().acl()) {
-            String token = cluster.nomad()
-                    .acl()
-                    .createToken("nonet-task-traffic", "namespace \"*\" { capabilities = [\"read-job\"] }")
+            NomadAcl acl = cluster.nomad().acl();
+            String token = acl.token(TOKEN)
+                    .orElseGet(() -> acl.createToken(TOKEN, "namespace \"*\" { capabilities = [\"read-job\"] }"))
                     .secretId();
             files.add(new MachineFile(FOLDER + "token", "X-Nomad-Token: " + token + "\n", 0600));
         }

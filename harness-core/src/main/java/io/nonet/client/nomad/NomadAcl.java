@@ -1,9 +1,11 @@
 package io.nonet.client.nomad;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.AclToken;
 import io.nonet.client.HttpApi;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Nomad's ACL policies and tokens. Each token made here has one policy, of the same name. */
 public final class NomadAcl {
@@ -27,6 +29,18 @@ public final class NomadAcl {
                 .json(Map.of("Name", name, "Type", "client", "Policies", List.of(name)))
                 .send()
                 .as(AclToken.class);
+    }
+
+    /** A token of this name, if there is one. Needs a management token. */
+    public Optional<AclToken> token(String name) {
+        return api.get("/v1/acl/tokens").send().listOf(JsonNode.class).stream()
+                .filter(token -> token.path("Name").asText().equals(name))
+                .findFirst()
+                .map(token -> api.get(
+                                "/v1/acl/token/{accessor}",
+                                token.path("AccessorID").asText())
+                        .send()
+                        .as(AclToken.class));
     }
 
     /** Deletes a token; its policy stays. */

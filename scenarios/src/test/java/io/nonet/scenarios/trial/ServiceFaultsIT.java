@@ -83,6 +83,19 @@ record ServiceFaultsIT(Cluster cluster) {
     }
 
     @Test
+    void delaysOfOverlappingCallersResetNothing() {
+        Effect delay = new Effect.Latency(Duration.ofMillis(100), Duration.ZERO);
+        String node = start().get(1).running().get(0).nodeName();
+        try (Injection ofService = Chaos.on(cluster).inject(ServiceFault.between("shop-web", "shop-db", delay));
+                Injection ofNode =
+                        Chaos.on(cluster).inject(new ServiceFault(node, "service:shop-db", delay, true, true))) {
+            ofService.awaitEffect();
+            ofNode.awaitEffect();
+            assertThat(answers("shop-web")).containsOnly("db");
+        }
+    }
+
+    @Test
     void aTaskCannotWriteToAFullDisk() {
         RunningJob job = script(
                 "exec 3>local/file; while sleep 0.2; do head -c 8192 /dev/zero >&3 && echo good || echo bad; done");

@@ -62,8 +62,9 @@ sub add {
             push @$filter, "$tcp ct direction original ct mark != $CHECK ip dscp != $PROBE tcp flags & rst == 0 counter name $id";
             push @$filter, "meta l4proto udp $to ct direction original counter name $id" unless $proxy;
             if ($proxy) {
-                # An open connection cannot be moved to a proxy.
-                push @$filter, "$tcp ct state established ct direction original ct reply proto-src != $proxy reject with tcp reset";
+                # An open connection cannot be moved to a proxy. One that an overlapping order has sent to its own stays.
+                my $proxied = set(sort map { $proxies->{$_} } grep { /\Q>$instance\E$/ } keys %$proxies);
+                push @$filter, "$tcp ct state established ct direction original ct reply proto-src != $proxied reject with tcp reset";
                 push @$redirect, "$tcp dnat to $order->{self}:$proxy";
             } elsif ($action eq 'refuse') {
                 push @$filter, "$tcp ct direction original reject with tcp reset", "$any ct direction original reject";

@@ -117,7 +117,7 @@ sub converge {
         $state->{rules} = $rules;
     }
     # A node gives a connection up after 3 s, for its links. That would be a time-out which its tasks do not have elsewhere.
-    if (grep { $_->{action} eq 'drop' } values %$orders) {
+    if (grep { $_->{action} =~ /drop|cut/ } values %$orders) {
         $state->{retries} //= Tasks::content($RETRIES);
         Tasks::put($RETRIES, 6);
     } elsif ($state->{retries}) {
