@@ -5,6 +5,8 @@ variable "careful" { default = true }
 variable "driver" { default = "raw_exec" }
 variable "mode" { default = "host" }
 variable "provider" { default = "consul" }
+variable "check" { default = "/health" }
+variable "middleware" { default = "login@file" }
 
 locals {
   lookup = var.provider == "consul" ? "service" : "nomadService"
@@ -19,7 +21,8 @@ locals {
         "traefik.http.routers.${var.name}.rule=Host(`${var.name}.example`)",
         "traefik.http.routers.${var.name}.entrypoints=websecure",
         "traefik.http.routers.${var.name}.tls.certresolver=le",
-        "traefik.http.routers.${var.name}.middlewares=login@file",
+        "traefik.http.routers.${var.name}.middlewares=${var.middleware}",
+        "traefik.http.middlewares.closed.basicauth.users=nobody:none",
         "urlprefix-${var.name}.example/shop strip=/shop",
       ]
     }
@@ -64,7 +67,7 @@ job "stack" {
 
         check {
           type     = "http"
-          path     = "/health"
+          path     = var.check
           interval = "1s"
           timeout  = "1s"
         }

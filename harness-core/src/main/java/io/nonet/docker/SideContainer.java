@@ -90,7 +90,7 @@ public final class SideContainer implements AutoCloseable {
     }
 
     /**
-     * Starts a container that opens connections only to the nodes and looks up no names, whatever a job tells its program. It publishes no port.
+     * Starts a container that opens connections only to the nodes and itself, and looks up no names, whatever a job tells its program. It publishes no port.
      *
      * @param image one on top of the machine image; empty for that itself
      * @throws EnvironmentUnusableException as {@link #start} does
@@ -103,7 +103,7 @@ public final class SideContainer implements AutoCloseable {
                 "sh",
                 "-c",
                 "nft \"$0\" && exec \"$@\"",
-                "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { "
+                "table inet nonet { chain out { type filter hook output priority 0; ct direction reply accept; ip daddr { 127.0.0.1, "
                         + nodes + " } accept; reject; }; }"));
         confined.addAll(command);
         var host = HostConfig.newHostConfig()

@@ -141,10 +141,17 @@ final class ChangedValues {
                 : keys.keys(read.group(2)).stream()
                         .filter(key -> !key.endsWith("/"))
                         .findFirst();
-        path.ifPresent(key -> keys.get(key)
-                .map(KeyValue::text)
-                .or(() -> Optional.ofNullable(read.group(3)))
-                .ifPresent(old -> change("the key " + key, old, users, value -> keys.put(key, value))));
+        path.ifPresent(key -> {
+            Optional<String> stored = keys.get(key).map(KeyValue::text);
+            stored.or(() -> Optional.ofNullable(read.group(3)))
+                    .ifPresent(old -> change("the key " + key, old, users, value -> {
+                        if (stored.isEmpty() && value.equals(old)) {
+                            keys.delete(key);
+                        } else {
+                            keys.put(key, value);
+                        }
+                    }));
+        });
     }
 
     private void changeVariable(LiveTemplate template, String path, List<LiveTemplate> users) {

@@ -22,7 +22,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +45,7 @@ final class CheckRuns implements AutoCloseable {
     private @Nullable RepeatedWork repeating;
     private volatile boolean isRunning;
     private volatile boolean isEnding;
+    private volatile Optional<String> lastError = Optional.empty();
 
     /**
      * One run of the check.
@@ -63,6 +63,11 @@ final class CheckRuns implements AutoCloseable {
 
     boolean exists() {
         return check.isPresent();
+    }
+
+    /** Why the latest run failed; empty if it passed, or there was none. */
+    Optional<String> lastError() {
+        return lastError;
     }
 
     /** Runs the check until it passes. Returns why it still fails after a minute; empty if it passed. */
@@ -131,16 +136,15 @@ final class CheckRuns implements AutoCloseable {
             return List.of();
         }
         List<Run> after = new ArrayList<>(List.of(once(Phase.AFTER)));
-        Supplier<Optional<String>> lastError = () -> after.get(after.size() - 1).error();
         Optional<Duration> rest = failingSince(during)
-                .filter(any -> mayFail && lastError.get().isPresent())
+                .filter(any -> mayFail && lastError.isPresent())
                 .flatMap(since -> limits.maxOutage().map(limit -> limit.minus(timeline.since(since))))
                 .filter(time -> !time.isNegative());
         rest.ifPresent(limit -> waits.until("your check passes after the disturbance", limit, () -> {
             after.add(run(Phase.AFTER));
-            return lastError.get();
+            return lastError;
         }));
-        for (int time = 1; time < times && lastError.get().isEmpty(); time++) {
+        for (int time = 1; time < times && lastError.isEmpty(); time++) {
             after.add(once(Phase.AFTER));
         }
         return judge(during, after, mayFail, limits);
@@ -237,6 +241,7 @@ final class CheckRuns implements AutoCloseable {
             task.cancel(true);
             isRunning = false;
         }
+        lastError = error;
         return new Run(start, error);
     }
 

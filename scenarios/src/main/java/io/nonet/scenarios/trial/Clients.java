@@ -95,8 +95,12 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /** Starts a load balancer. Returns the probes, of which those go through it whose services have its tags. */
-    List<Probe> through(Balancer balancer, List<Probe> probes) {
+    /**
+     * Starts a load balancer. Returns the probes, of which those go through it whose services have its tags, and answer there.
+     *
+     * @throws InconclusiveException if none does
+     */
+    List<Probe> through(Balancer balancer, List<Probe> probes, Duration timeout) {
         Map<Probe, List<String>> tags = new LinkedHashMap<>();
         Stream.concat(probes.stream(), Probe.ofChecks(jobs.groups()).stream())
                 .forEach(probe -> tags.put(
@@ -115,11 +119,40 @@ final class Clients implements AutoCloseable {
         Edge edge = new Story(cluster.timeline())
                 .step("start " + balancer.label(), () -> new Edge(cluster, balancer, tags, namespaces));
         closers.push(edge::close);
-        List<Probe> routed = probes.stream().map(edge::inFront).toList();
-        routed.stream()
-                .filter(probe -> probe.through().isPresent())
-                .forEach(probe -> atTheEdge.put(probe, edge.target(probe)));
-        return routed;
+        Map<Probe, Probe> routed = new LinkedHashMap<>();
+        probes.forEach(probe -> edge.inFront(probe).ifPresent(inFront -> routed.put(probe, inFront)));
+        routed.values().forEach(probe -> atTheEdge.put(probe, edge.target(probe)));
+        // The user's own request must succeed as it is, which the first disturbance demands.
+        Map<Probe, String> closed = awaitFirstAnswers(
+                balancer.label() + " passes requests on",
+                routed.values().stream().filter(probe -> !probe.isChosen()).toList(),
+                timeout);
+        List<String> why = closed.entrySet().stream()
+                .map(one -> one.getKey() + " never succeeded: " + one.getValue() + ".")
+                .toList();
+        routed.values().removeAll(closed.keySet());
+        if (routed.isEmpty()) {
+            throw new InconclusiveException(String.join("\n", why) + (why.isEmpty() ? "" : "\n")
+                    + "No request goes through " + balancer.label()
+                    + ". Name one that needs no login with --request, or leave out --through.");
+        }
+        why.forEach(words -> new Story(cluster.timeline()).warn(words + " Nonet asks that service directly."));
+        return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
+    }
+
+    /** Waits until a request of each probe has succeeded. Returns the last error of the others. */
+    private Map<Probe, String> awaitFirstAnswers(String what, List<Probe> probes, Duration timeout) {
+        Map<Probe, ProbeClient> open = new LinkedHashMap<>();
+        probes.forEach(probe -> open.put(probe, client(probe, timeout)));
+        Map<Probe, String> errors = new LinkedHashMap<>();
+        new Waits(cluster.timeline()).until(what, TO_CARRY, () -> {
+            errors.clear();
+            open.forEach((probe, client) ->
+                    client.request(cluster.timeline().nanos()).error().ifPresent(error -> errors.put(probe, error)));
+            open.keySet().retainAll(errors.keySet());
+            return errors.entrySet().stream().findFirst().map(one -> one.getKey() + ": " + one.getValue());
+        });
+        return errors;
     }
 
     private ProbeClient client(Probe probe, Duration timeout) {
@@ -130,6 +163,7 @@ final class Clients implements AutoCloseable {
                 edge.isPresent() ? () -> edge : inTurn(probe, probe.call().port()),
                 timeout,
                 cluster.timeline()::nanos);
+        probe.through().ifPresent(client::behind);
         // An answer may have a secret in any encoding, or one that an engine has made.
         return cluster.topology().vault() ? client.withoutBodies() : client;
     }
@@ -148,25 +182,17 @@ final class Clients implements AutoCloseable {
      * @throws InconclusiveException if one has not
      */
     List<Probe> awaitMesh(List<Probe> probes, Waits waits, Duration timeout) {
-        Map<Probe, ProbeClient> open = new LinkedHashMap<>();
-        probes.stream()
+        List<Probe> inMesh = probes.stream()
                 .filter(probe -> mesh.behind(probe.registrations().get(0)).isPresent()
                         && jobs.groups().stream()
                                 .anyMatch(group ->
                                         probe.reaches(group) && !jobs.of(group).isBatch()))
-                .forEach(probe -> open.put(probe, client(probe, timeout)));
+                .toList();
         Story story = new Story(cluster.timeline());
-        mesh.notTried(open.keySet()).forEach(story::warn);
-        Map<Probe, String> dead = new LinkedHashMap<>();
-        waits.until("the mesh carries Nonet's requests", TO_CARRY, () -> {
-            dead.clear();
-            open.forEach((probe, client) -> client.request(cluster.timeline().nanos())
-                    .error()
-                    .ifPresent(error -> dead.put(
-                            probe, "request to service " + probe.service() + " (" + probe.call() + "): " + error)));
-            open.keySet().retainAll(dead.keySet());
-            return dead.values().stream().findFirst();
-        });
+        mesh.notTried(Set.copyOf(inMesh)).forEach(story::warn);
+        Map<Probe, String> dead = awaitFirstAnswers("the mesh carries Nonet's requests", inMesh, timeout);
+        dead.replaceAll(
+                (probe, error) -> "request to service " + probe.service() + " (" + probe.call() + "): " + error);
         dead.entrySet().stream()
                 .filter(one -> !mesh.onlyCalls(one.getKey().service()))
                 .map(Map.Entry::getValue)

@@ -174,7 +174,9 @@ final class ClusterTrial {
                 ShortTimers timers = new ShortTimers(cluster)) {
             clients.awaitRelay(waits);
             clients.start(
-                    trial.through.isPresent() ? clients.through(trial.through.get(), probes) : probes,
+                    trial.through.isPresent()
+                            ? clients.through(trial.through.get(), probes, trial.limits.requestTimeout())
+                            : probes,
                     trial.limits.requestTimeout());
             Map<String, InetSocketAddress> addresses = trial.check.isPresent() ? clients.forward() : Map.of();
             Setup setup = new Setup(
@@ -253,13 +255,7 @@ final class ClusterTrial {
                     restart(setup);
                 }
                 if (disturbance.needsDependencies() && setup.dependencies().isEmpty()) {
-                    setup.dependencies()
-                            .addAll(Dependency.watch(cluster, jobs, round::prepare).stream()
-                                    .filter(one -> trial.service
-                                            .map(name -> one.service().equals(name)
-                                                    || one.caller().provides(name))
-                                            .orElse(true))
-                                    .toList());
+                    setup.dependencies().addAll(Dependency.watch(cluster, jobs, round::prepare));
                 } else {
                     round.prepare();
                 }
@@ -272,7 +268,7 @@ final class ClusterTrial {
             recordForAll(jobs, disturbance, notTheJobsFault(new InconclusiveException(Story.reason(e))));
             return false;
         }
-        if (disturbance.needsDependencies() && setup.dependencies().isEmpty()) {
+        if (disturbance.needsDependencies() && setup.chosenDependencies().isEmpty()) {
             story.warn(
                     disturbance.label() + " is left out: no service of these jobs was called or looked up by another.");
             return true;
@@ -284,10 +280,10 @@ final class ClusterTrial {
                     .toList();
             requireCompleteAnswers();
             verdicts.forEach(this::record);
-            outcome.stage().toUndo.forEach(Runnable::run);
-            return outcome.isBack() && outcome.stage().toUndo.isEmpty();
+            return !round.undo() && outcome.isBack();
         } catch (RuntimeException | AssertionError e) {
             recordForAll(jobs, disturbance, notTheJobsFault(e));
+            round.undo();
             return false;
         }
     }

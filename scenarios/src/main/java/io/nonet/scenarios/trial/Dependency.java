@@ -8,6 +8,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -61,6 +62,19 @@ record Dependency(Group caller, String service, boolean wasSeen) {
             });
         }
         return List.copyOf(found);
+    }
+
+    /** The caller, and then all groups that were seen to call it, themselves or through others. */
+    List<Group> withTheirCallers(List<Dependency> all) {
+        List<Group> found = new ArrayList<>(List.of(caller));
+        for (int next = 0; next < found.size(); next++) {
+            for (Dependency other : all) {
+                if (other.wasSeen && found.get(next).provides(other.service) && !found.contains(other.caller)) {
+                    found.add(other.caller);
+                }
+            }
+        }
+        return found;
     }
 
     /** A finding about it, from which the report draws its graph. */

@@ -56,11 +56,17 @@ final class Edge implements AutoCloseable {
         List<MachineFile> files = new ArrayList<>(List.of(
                 file("ca.pem", access.caCertificatePem()),
                 file("client.pem", access.operator().certificatePem()),
-                file("key.pem", access.operator().privateKeyPem())));
+                file("key.pem", access.operator().privateKeyPem()),
+                file(
+                        "both.pem",
+                        access.operator().certificatePem() + access.operator().privateKeyPem()),
+                file("haproxy.cfg", haproxy())));
         boolean isTraefik = balancer == Balancer.TRAEFIK;
         files.addAll(
                 isTraefik
-                        ? List.of(file("traefik.yaml", traefik(namespaces)), file("others.yaml", standIns()))
+                        ? List.of(
+                                file("traefik.yaml", traefik(namespaces)),
+                                file("others.yaml", standIns(!namespaces.isEmpty())))
                         : List.of(file("fabio.properties", fabio())));
         this.container = SideContainer.startConfined(
                 cluster,
@@ -69,19 +75,17 @@ final class Edge implements AutoCloseable {
                         ? Optional.of(DockerProvisioner.connect().prepareTraefik(line -> story.step(line, () -> {})))
                         : Optional.empty(),
                 files,
-                isTraefik
-                        ? List.of("traefik", "--configFile", FOLDER + "traefik.yaml")
-                        : List.of("fabio", "-cfg", FOLDER + "fabio.properties"));
+                List.of(
+                        "sh",
+                        "-c",
+                        "cd " + FOLDER + " && haproxy -D -q -f haproxy.cfg && exec "
+                                + (isTraefik ? "traefik --configFile traefik.yaml" : "fabio -cfg fabio.properties")));
     }
 
     /** @throws JobFileException if no service would get its requests through it */
     static void requireTags(Balancer balancer, List<Probe> probes) {
-        if (probes.stream().noneMatch(probe -> route(
-                        balancer,
-                        probe,
-                        JobParts.values(probe.registrations().get(0).json().path("Tags"))
-                                .toList())
-                .isPresent())) {
+        if (probes.stream()
+                .noneMatch(probe -> route(balancer, probe, ownTags(probe)).isPresent())) {
             throw new JobFileException(
                     "--through " + balancer.label() + ": no service with a port has a tag for HTTP, such as "
                             + (balancer == Balancer.TRAEFIK
@@ -90,37 +94,52 @@ final class Edge implements AutoCloseable {
         }
     }
 
+    /** As the job file has them. */
+    private static List<String> ownTags(Probe probe) {
+        return JobParts.values(probe.registrations().get(0).json().path("Tags")).toList();
+    }
+
     private static Optional<EdgeRoute> route(Balancer balancer, Probe probe, List<String> tags) {
-        return EdgeRoute.of(balancer, probe.service(), tags)
+        return EdgeRoute.of(
+                        balancer,
+                        probe.service(),
+                        tags,
+                        probe.isChosen() ? probe.call().path() : "")
                 .filter(any -> balancer == Balancer.TRAEFIK || !probe.lookup().inNomad());
     }
 
-    /** The probe as a browser would send it; itself if its service has no route. */
-    Probe inFront(Probe probe) {
-        return route(balancer, probe, requireNonNull(tags.get(probe)))
-                .map(route -> {
-                    Probe.Call own = probe.call();
-                    boolean isRequest = probe.speaksHttp() && own.port().isEmpty();
-                    String path = isRequest ? own.path() : "/";
-                    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-                    headers.putAll(own.headers());
-                    headers.put("Host", List.of(route.host()));
-                    return new Probe(
-                            probe.registrations(),
-                            new Probe.Call(
-                                    Probe.Protocol.HTTP,
-                                    route.tls(),
-                                    isRequest ? own.method() : "GET",
-                                    probe.isChosen() && path.startsWith(route.prefix()) ? path : route.pathFor(path),
-                                    own.body(),
-                                    headers,
-                                    Integer.toString(FIRST_PORT + Math.max(0, entryPoints.indexOf(route.entryPoint()))),
-                                    route.host().replaceFirst(":.*", "").replaceAll("[^\\w.-]", "")),
-                            probe.isChosen(),
-                            true,
-                            Optional.of(balancer));
-                })
-                .orElse(probe);
+    /** The probe as a browser would send it; empty if its service has no route that stays. */
+    Optional<Probe> inFront(Probe probe) {
+        if (EdgeRoute.differsByInstance(ownTags(probe))) {
+            story.warn(
+                    "The route of service " + probe.service()
+                            + " depends on the node or allocation, so it ends with each instance. Nonet asks that service directly.");
+            return Optional.empty();
+        }
+        return route(balancer, probe, requireNonNull(tags.get(probe))).map(route -> {
+            Probe.Call own = probe.call();
+            boolean isRequest = probe.speaksHttp() && own.port().isEmpty();
+            String path = isRequest ? own.path() : "/";
+            Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            headers.putAll(own.headers());
+            headers.put("Host", List.of(route.host()));
+            return new Probe(
+                    probe.registrations(),
+                    new Probe.Call(
+                            Probe.Protocol.HTTP,
+                            route.tls(),
+                            isRequest ? own.method() : "GET",
+                            probe.isChosen() && (path.startsWith(route.prefix()) || !route.strips())
+                                    ? path
+                                    : route.pathFor(path),
+                            own.body(),
+                            headers,
+                            Integer.toString(FIRST_PORT + Math.max(0, entryPoints.indexOf(route.entryPoint()))),
+                            route.host().replaceFirst(":.*", "").replaceAll("[^\\w.-]", "")),
+                    probe.isChosen(),
+                    true,
+                    Optional.of(balancer));
+        });
     }
 
     Target target(Probe probe) {
@@ -168,16 +187,14 @@ final class Edge implements AutoCloseable {
                     .put("refreshInterval", "500ms")
                     .put("serviceName", Mesh.CALLER)
                     .put("connectAware", cluster.topology().connect());
-            endpoint(consul, Agent.CONSUL)
-                    .put("scheme", "https")
-                    .put("address", address(Agent.CONSUL, Port.CONSUL_HTTPS));
+            endpoint(consul, Agent.CONSUL).put("scheme", "https").put("address", address(Agent.CONSUL));
         }
         if (!namespaces.isEmpty()) {
             ObjectNode nomad = providers.putObject("nomad").put("refreshInterval", "500ms");
             if (!namespaces.equals(Set.of(Namespaces.DEFAULT))) {
                 namespaces.forEach(nomad.putArray("namespaces")::add);
             }
-            endpoint(nomad, Agent.NOMAD).put("address", "https://" + address(Agent.NOMAD, Port.NOMAD_HTTPS));
+            endpoint(nomad, Agent.NOMAD).put("address", "https://" + address(Agent.NOMAD));
         }
         return config.toString();
     }
@@ -192,12 +209,40 @@ final class Edge implements AutoCloseable {
         return endpoint;
     }
 
-    private String address(Agent agent, Port port) {
-        return cluster.machine(cluster.topology().nodes(agent.servers()).get(0)).address() + ":" + port.number();
+    /** The balancer reads its catalog through {@link #haproxy}. */
+    private static String address(Agent agent) {
+        return "127.0.0.1:" + port(agent);
+    }
+
+    private static int port(Agent agent) {
+        return (agent == Agent.CONSUL ? Port.CONSUL_HTTPS : Port.NOMAD_HTTPS).number();
+    }
+
+    /** Leads to the first server that knows a leader, since a disturbance may hit any of them. */
+    private String haproxy() {
+        StringBuilder text = new StringBuilder("""
+                defaults
+                  timeout connect 1s
+                  timeout check 1s
+                  timeout client 11m
+                  timeout server 11m
+                  balance first
+                  option httpchk GET /v1/status/leader
+                  http-check expect string :
+                  default-server check check-ssl verify none crt %sboth.pem inter 2s fastinter 500ms fall 2 rise 1 on-marked-down shutdown-sessions
+                """.formatted(FOLDER));
+        for (Agent agent : cluster.topology().agents()) {
+            text.append("listen %s\n  bind %s\n".formatted(agent.label(), address(agent)));
+            cluster.topology()
+                    .nodes(agent.servers())
+                    .forEach(server -> text.append("  server %s %s:%d\n"
+                            .formatted(server.name(), cluster.machine(server).address(), port(agent))));
+        }
+        return text.toString();
     }
 
     /** Traefik drops a router that names something unknown. So what the jobs do not define is defined to do nothing. */
-    private String standIns() {
+    private String standIns(boolean hasNomadServices) {
         ObjectNode config = Json.object();
         List<String> inConsul = new ArrayList<>();
         named("middlewares").forEach(full -> {
@@ -205,7 +250,10 @@ final class Edge implements AutoCloseable {
             if (full.endsWith("@file")
                     || settings().noneMatch(tag -> tag.getKey()
                             .startsWith("traefik.http.middlewares." + name.toLowerCase(Locale.ROOT) + "."))) {
-                story.warn("None of these jobs defines Traefik's middleware " + full + ", so it is not tested.");
+                story.warn("None of these jobs defines Traefik's middleware " + full + ", so it is not tested."
+                        + (full.endsWith("@file") || !hasNomadServices
+                                ? ""
+                                : " Traefik drops a router of a service in Nomad that names it."));
                 config.withObject("/http/middlewares")
                         .withObjectProperty(name)
                         .withObject("/headers/customRequestHeaders")
@@ -249,7 +297,7 @@ final class Edge implements AutoCloseable {
                 registry.consul.register.enabled = false
                 """.formatted(
                         FIRST_PORT,
-                        address(Agent.CONSUL, Port.CONSUL_HTTPS),
+                        address(Agent.CONSUL),
                         cluster.operatorToken(Agent.CONSUL).orElse(""),
                         FOLDER);
     }

@@ -21,17 +21,35 @@ import java.util.stream.Stream;
 record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String entryPoint) {
     private static final String ROUTERS = "traefik.http.routers.";
     private static final String ANY_HOST = "nonet.example";
+    private static final Pattern OF_AN_INSTANCE =
+            Pattern.compile("\\$\\{[^}]*(unique\\.|NOMAD_(SHORT_)?ALLOC_(ID|INDEX|NAME)|NOMAD_(HOST_)?(IP|ADDR)_)");
     private static final Pattern OF_FABIO = Pattern.compile("urlprefix-([^/\\s]*)(/\\S*)(.*)");
 
-    /** Empty if the tags give the service no route for HTTP. */
-    static Optional<EdgeRoute> of(Balancer balancer, String service, List<String> tags) {
+    /**
+     * Empty if the tags give the service no route for HTTP.
+     *
+     * @param path a route that leads to it comes first; empty for any
+     */
+    static Optional<EdgeRoute> of(Balancer balancer, String service, List<String> tags, String path) {
+        return all(balancer, service, tags)
+                .min(Comparator.comparing(route -> !path.startsWith(route.prefix) && !path.isEmpty()));
+    }
+
+    /** Whether the tags of a job file give each instance a router, host name or path of its own. */
+    static boolean differsByInstance(List<String> tags) {
+        return tags.stream()
+                .filter(tag -> tag.matches("(?s)urlprefix-.*|traefik\\.http\\.routers\\..*\\.rule\\s*=.*"))
+                .anyMatch(OF_AN_INSTANCE.asPredicate());
+    }
+
+    /** The best first. */
+    private static Stream<EdgeRoute> all(Balancer balancer, String service, List<String> tags) {
         return balancer == Balancer.TRAEFIK
                 ? ofTraefik(service, settings(tags))
                 : tags.stream()
                         .map(tag -> OF_FABIO.matcher(tag.strip()))
                         .filter(Matcher::matches)
                         .filter(tag -> !tag.group(3).matches(".*(redirect=|proto=(tcp|grpc)).*"))
-                        .findFirst()
                         .map(tag -> new EdgeRoute(
                                 tag.group(1).matches("(:\\d+)?")
                                         ? ANY_HOST
@@ -58,7 +76,7 @@ record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String
     }
 
     /** A router with TLS comes first: one without often only redirects to it. */
-    private static Optional<EdgeRoute> ofTraefik(String service, Map<String, String> tags) {
+    private static Stream<EdgeRoute> ofTraefik(String service, Map<String, String> tags) {
         List<String> routers = tags.keySet().stream()
                 .filter(key -> key.startsWith(ROUTERS))
                 .map(key -> ROUTERS + key.substring(ROUTERS.length()).replaceFirst("\\..*", "") + ".")
@@ -68,12 +86,12 @@ record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String
                 || "false".equals(tags.get("traefik.enable"))
                 || (routers.isEmpty()
                         && tags.keySet().stream().anyMatch(key -> key.matches("traefik\\.(tcp|udp)\\..*")))) {
-            return Optional.empty();
+            return Stream.empty();
         }
         return (routers.isEmpty() ? Stream.of(ROUTERS) : routers.stream())
                 .filter(router -> !tags.getOrDefault(router + "service", "").endsWith("@internal"))
                 .flatMap(router -> ofRouter(service, router, tags).stream())
-                .min(Comparator.comparing((EdgeRoute route) -> !route.tls)
+                .sorted(Comparator.comparing((EdgeRoute route) -> !route.tls)
                         .thenComparing(route -> route.prefix.length()));
     }
 

@@ -57,6 +57,7 @@ final class Judge {
         job.groups.forEach(this::judgeGroup);
         findings.addAll(outcome.ofCheck());
         judgeAllocations();
+        judgeReturnOfPower();
         List<String> leftovers = outcome.leftovers().getOrDefault(job, List.of());
         leftovers.forEach(words -> findings.add(Findings.failure("left-over", words)));
         boolean hasFailed = Findings.anyFailure(findings);
@@ -97,6 +98,19 @@ final class Judge {
                                 .filter(this::isSingle)
                                 .map(this::single)
                                 .toList())));
+    }
+
+    /** Nobody expects answers without power, so the outage has a limit only if the user gave one. */
+    private void judgeReturnOfPower() {
+        backAfter()
+                .filter(time -> disturbance == Disturbance.POWER_OUTAGE
+                        && limits.maxOutage()
+                                .filter(limit -> time.compareTo(limit) > 0)
+                                .isPresent())
+                .ifPresent(time -> findings.add(Findings.failure(
+                        "outage",
+                        "the job was back only " + Words.seconds(time) + " after the power" + limits.tooLong(),
+                        time)));
     }
 
     private void notePinned(Group group) {

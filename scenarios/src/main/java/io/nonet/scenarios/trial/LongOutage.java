@@ -71,6 +71,12 @@ final class LongOutage {
                     .forEach(group -> some.judge(Kind.INDIRECT, 2, stage.limits, request -> false)
                             .forEach(finding -> stage.found(stage.jobs.of(group), finding))));
         });
+        stage.checkErrors().stream()
+                .findFirst()
+                .ifPresent(error -> stage.jobs.all.forEach(job -> stage.notShown(
+                        job,
+                        "your check failed while Consul was down, and Nonet cannot tell whether the check itself needs Consul ("
+                                + error + ")")));
     }
 
     /** @param system {@code Consul} or {@code Vault} */

@@ -53,6 +53,7 @@ final class ProbeClient implements ServiceTraffic.Client {
     private final LongSupplier nanos;
     private final OkHttpClient http;
     private volatile boolean keepsBodies = true;
+    private volatile Optional<Balancer> balancer = Optional.empty();
 
     ProbeClient(Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
         this.call = call;
@@ -80,6 +81,11 @@ final class ProbeClient implements ServiceTraffic.Client {
     ProbeClient withoutBodies() {
         keepsBodies = false;
         return this;
+    }
+
+    /** From now on the errors that this balancer answers itself are named so, such as {@code 502 of traefik}. */
+    void behind(Balancer inFront) {
+        balancer = Optional.of(inFront);
     }
 
     @Override
@@ -163,14 +169,17 @@ final class ProbeClient implements ServiceTraffic.Client {
     }
 
     /** Follows redirects within the instance. One that leads elsewhere is a good answer. */
-    private static String ask(OkHttpClient client, Request request, int redirects) throws IOException {
+    private String ask(OkHttpClient client, Request request, int redirects) throws IOException {
         HttpUrl next;
         try (Response response = client.newCall(request).execute()) {
             String body = response.peekBody(LONGEST_BODY).string();
             // An answer that breaks off is a failure.
             response.body().byteStream().transferTo(OutputStream.nullOutputStream());
             if (response.code() >= 400 || (response.isRedirect() && redirects == 0)) {
-                throw new BadAnswer(Integer.toString(response.code()));
+                throw new BadAnswer(response.code()
+                        + balancer.filter(one -> one.isOwnError(response.code(), body))
+                                .map(one -> " of " + one.label())
+                                .orElse(""));
             }
             HttpUrl url = request.url();
             next = response.isRedirect() ? url.resolve(requireNonNullElse(response.header("Location"), "")) : null;

@@ -5,8 +5,10 @@ import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.trial.JobCheck.Moment;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ final class Round {
     private final Random random;
     private final Map<Group, DataLoss> losses = new HashMap<>();
     private final Map<Job, Duration> backAfter = new HashMap<>();
+    private final Deque<Runnable> toUndo = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
     Round(Setup setup, Disturbance disturbance, Random random) {
@@ -61,7 +64,7 @@ final class Round {
     Outcome run() {
         Map<Group, List<Disk>> disks = setup.disks().read();
         List<Allocation> before = jobs.running();
-        Stage stage = new Stage(setup, check, random);
+        Stage stage = new Stage(setup, check, random, toUndo);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(cluster, setup.disturbed()::contains);
                 JobWatch watch = new JobWatch(cluster, jobs)) {
@@ -99,6 +102,15 @@ final class Round {
                             .trouble()
                             .or(() -> relayFailure(disturbance == Disturbance.POWER_OUTAGE ? List.of() : requests)));
         }
+    }
+
+    /** Gives values that the disturbance has changed their old content. Returns whether there were any. Safe to repeat. */
+    boolean undo() {
+        boolean any = !toUndo.isEmpty();
+        while (!toUndo.isEmpty()) {
+            toUndo.pop().run();
+        }
+        return any;
     }
 
     /** Until a job's full count was healthy and its last request had failed. Of several repeats the longest counts. */
@@ -141,7 +153,14 @@ final class Round {
         if (disturbance.kind == Kind.OUTAGE) {
             return check.afterOutage(times);
         }
-        return check.after(times, disturbance.kind != Kind.GRACEFUL || outageAccepted, setup.limits());
+        List<Finding> findings =
+                check.after(times, disturbance.kind != Kind.GRACEFUL || outageAccepted, setup.limits());
+        return check.lastError()
+                .filter(any -> disturbance.makesValuesUp())
+                .map(error -> List.of(Findings.note(
+                        Findings.NOT_SHOWN,
+                        "Your check fails with the value that Nonet made up, which may be right: " + error)))
+                .orElse(findings);
     }
 
     /** What each job that is not back lacks. One that fails again and again may be healthy just now. */

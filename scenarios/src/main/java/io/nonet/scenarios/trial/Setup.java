@@ -61,6 +61,15 @@ record Setup(
         return failing;
     }
 
+    /** Those of the user's service, and those on it; all if there is no such service. */
+    List<Dependency> chosenDependencies() {
+        return dependencies.stream()
+                .filter(one -> service.map(name ->
+                                one.service().equals(name) || one.caller().provides(name))
+                        .orElse(true))
+                .toList();
+    }
+
     /** The number of instances that get a probe. */
     int instances(Probe probe) {
         return jobs.groups().stream()

@@ -14,7 +14,6 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -56,7 +55,7 @@ final class Stage {
     final Map<Group, Deque<String>> tasksToKill = new LinkedHashMap<>();
 
     /** What must be undone after the verdict, the last change first. */
-    final Deque<Runnable> toUndo = new ArrayDeque<>();
+    final Deque<Runnable> toUndo;
 
     private final Setup setup;
     private final CheckRuns check;
@@ -70,7 +69,8 @@ final class Stage {
     private long heldUntil;
     private long healedAt;
 
-    Stage(Setup setup, CheckRuns check, Random random) {
+    Stage(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo) {
+        this.toUndo = toUndo;
         this.cluster = setup.cluster();
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
@@ -170,8 +170,18 @@ final class Stage {
         setup.clients().restartRelay();
     }
 
+    /** Those to break. */
     List<Dependency> dependencies() {
-        return setup.dependencies();
+        return setup.chosenDependencies();
+    }
+
+    /** The groups that may feel it if a dependency breaks, its caller first. */
+    List<Group> callersOf(Dependency dependency) {
+        return dependency.withTheirCallers(setup.dependencies());
+    }
+
+    boolean hasCheck() {
+        return check.exists();
     }
 
     List<Requests> requestsSince(long nanos) {
@@ -272,8 +282,10 @@ final class Stage {
                     () -> faults.forEach(
                             fault -> injections.add(Chaos.on(cluster).inject(fault))));
             story.step("prove the faults", () -> Parallel.forEach(injections, Injection::awaitEffect));
+            provedAt = cluster.timeline().nanos();
             tookEffect(what);
             meanwhile.run();
+            heldUntil = cluster.timeline().nanos();
         } finally {
             story.step("heal the faults", () -> injections.forEach(Injection::heal));
         }

@@ -6,6 +6,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,32 @@ class DependenciesIT {
                 .run(cluster);
 
         assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.disturbances()).hasSize(2).noneMatch(one -> one.verdict() == Verdict.PASSED);
+    }
+
+    @Test
+    void aCallerThatNobodyAsksIsNotSurvived(Cluster cluster) {
+        // Only its health check makes it call.
+        TrialResult result = Trial.of(Stacks.of(cluster, "unasked", "raw_exec", true).stream()
+                        .map(file -> file.withVariable("check", "/"))
+                        .toList())
+                .service("unasked-db")
+                .against(Disturbance.LOST_DEPENDENCY)
+                .run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+    }
+
+    @Test
+    void aDelayWithinTheClientsPatienceShowsNothing(Cluster cluster) {
+        TrialResult result = Trial.of(Stacks.of(cluster, "patient", "raw_exec", false))
+                .request("patient-web GET /")
+                .requestTimeout(Duration.ofSeconds(10))
+                .against(Disturbance.SLOW_DEPENDENCY)
+                .run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
     }
 }

@@ -54,13 +54,36 @@ class EdgeRouteTest {
         }
     }
 
+    @Test
+    void theUsersPathChoosesTheRouter() {
+        List<String> tags = List.of(
+                "traefik.http.routers.a.rule=Host(`a.org`) && PathPrefix(`/a`)",
+                "traefik.http.routers.b.rule=Host(`b.org`) && PathPrefix(`/shop`)");
+
+        assertThat(EdgeRoute.of(Balancer.TRAEFIK, "web", tags, "/shop/cart").map(EdgeRoute::host))
+                .contains("b.org");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+        traefik.http.routers.a.rule=Host(`${attr.unique.hostname}.a.org`) # true
+        traefik.http.routers.a-${node.unique.name}.rule=Host(`a.org`)     # true
+        urlprefix-/a-${NOMAD_ALLOC_INDEX}                                 # true
+        traefik.http.routers.a.rule=Host(`${NOMAD_JOB_NAME}.a.org`)       # false
+        node=${node.unique.name}                                          # false
+        """)
+    void knowsRoutesThatEndWithTheirInstance(String tag, boolean differs) {
+        assertThat(EdgeRoute.differsByInstance(List.of(tag))).isEqualTo(differs);
+    }
+
     private static Optional<String> url(Balancer balancer, List<String> tags) {
         return EdgeRoute.of(
                         balancer,
                         "web",
                         tags.stream()
                                 .map(tag -> tag.replace("~", "traefik.http.routers."))
-                                .toList())
+                                .toList(),
+                        "")
                 .map(route -> (route.tls() ? "https://" : "http://") + route.host() + route.pathFor("/health"));
     }
 }

@@ -2,6 +2,7 @@ package io.nonet.scenarios.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.consul.KeyValue;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.JobTried;
@@ -9,6 +10,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.internal.SoundJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +48,9 @@ class OutagesIT {
                 .extracting(JobTried::verdict)
                 .containsExactly(Verdict.PASSED, Verdict.FAILED);
         assertThat(result.findings("template-gave-up")).hasSize(1);
+        assertThat(cluster.consul().kv().get("stack/level"))
+                .as("a key that was absent")
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -66,5 +71,39 @@ class OutagesIT {
                 .singleElement()
                 .asString()
                 .contains(url);
+    }
+
+    @Test
+    void aRouteWithALoginDoesNotEndTheTrial(Cluster cluster) {
+        TrialResult result = Trial.of(Stream.concat(
+                                Stacks.of(cluster, "shop", "raw_exec", true).stream(),
+                                Stacks.of(cluster, "admin", "raw_exec", true).stream()
+                                        .map(file -> file.withVariable("middleware", "closed")))
+                        .toList())
+                .through(Balancer.TRAEFIK)
+                .against(Disturbance.LOST_DEPENDENCY)
+                .request("shop-web GET /")
+                .run(cluster);
+
+        assertThat(result.findings("dependency"))
+                .as(result.reason())
+                .singleElement()
+                .matches(finding -> finding.kind().equals(JobTried.Finding.NOTE));
+        assertThat(result.warnings()).anyMatch(warning -> warning.matches(".*admin-web.*401.*"));
+    }
+
+    @Test
+    void aCheckThatNeedsTheOldValueIsNoVerdict(Cluster cluster) {
+        cluster.consul().kv().put("stack/level", "1");
+        TrialResult result = Trial.of(Stacks.of(cluster, "shop", "bridge", true).get(0))
+                .check(moment -> assertThat(
+                                cluster.consul().kv().get("stack/level").map(KeyValue::text))
+                        .contains("1"))
+                .against(Disturbance.CHANGED_KEY)
+                .run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+        assertThat(cluster.consul().kv().get("stack/level").map(KeyValue::text)).contains("1");
     }
 }

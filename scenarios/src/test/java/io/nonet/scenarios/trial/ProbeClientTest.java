@@ -141,6 +141,28 @@ class ProbeClientTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "TRAEFIK, 504, Gateway Timeout, false",
+        "TRAEFIK, 504, the database is slow, true",
+        "TRAEFIK, 404, no such order, true",
+        "FABIO, 502, '', false",
+        "FABIO, 503, '', true"
+    })
+    void tellsTheErrorsOfABalancerFromThoseOfTheService(Balancer balancer, int status, String body, boolean isAnswer)
+            throws IOException {
+        server.enqueue(new MockResponse.Builder().code(status).body(body).build());
+        server.start(InetAddress.getLoopbackAddress(), 0);
+        ProbeClient client = new ProbeClient(
+                TestingGroups.probe(GET).call(), relay, () -> target(server.getPort()), Polling.SOON, () -> 0);
+        client.behind(balancer);
+
+        Answered answer = client.request(0);
+
+        assertThat(answer.isFailure()).isTrue();
+        assertThat(Caller.isAnswered(answer)).isEqualTo(isAnswer);
+    }
+
     private Answered ask(String check, MockResponse... answers) throws IOException {
         Stream.of(answers).forEach(server::enqueue);
         server.start(InetAddress.getLoopbackAddress(), 0);
