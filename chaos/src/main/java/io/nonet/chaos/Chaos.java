@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.link.LinkControl;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
+import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.chaos.link.Way;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -15,12 +17,17 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.topology.Link;
+import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -168,6 +175,57 @@ public class Chaos {
      */
     public List<String> adrift() {
         return linkControl.adrift(linkFaults());
+    }
+
+    /**
+     * Runs calls of {@link io.nonet.cluster.NodeChanges}, and lets the active faults follow. A fault of a node's machine or agent ends with
+     * that machine. Afterwards a network fault holds for a node's new machine and address, loses the nodes that are gone, and spares those that are new.
+     *
+     * @param nodes those that are removed, replaced or wiped
+     * @throws UnsupportedFaultException if a fault of the traffic of tasks is active; nothing was changed
+     */
+    public void following(List<NodeSpec> nodes, Runnable change) {
+        for (ActiveFault active : active()) {
+            if (!(active.fault() instanceof NodeFault || active.fault() instanceof NetworkFault)) {
+                throw new UnsupportedFaultException("The fault " + active.id()
+                        + " of the traffic of tasks cannot follow a change of the nodes. Heal it first.");
+            }
+        }
+        boolean hadLinkFaults = !linkFaults().isEmpty();
+        change.run();
+        List<String> changed = nodes.stream().map(NodeSpec::name).toList();
+        journal.locked(() -> {
+            List<ActiveFault> left = journal.read().stream()
+                    .flatMap(active -> afterChange(active, changed).stream())
+                    .toList();
+            journal.write(left);
+            return left;
+        });
+        if (hadLinkFaults) {
+            reapply();
+        }
+    }
+
+    private Optional<ActiveFault> afterChange(ActiveFault active, List<String> changed) {
+        Predicate<String> exists = name -> name.equals(Link.HOST)
+                || cluster.topology().nodes().stream()
+                        .anyMatch(node -> node.name().equals(name));
+        if (active.fault() instanceof NetworkFault network) {
+            LinkFault links = network.links();
+            Set<Way> ways = links.partition().ways().stream()
+                    .filter(way -> exists.test(way.from()) && exists.test(way.to()))
+                    .collect(Collectors.toSet());
+            return Optional.of(ways)
+                    .filter(left -> !left.isEmpty())
+                    .map(left -> new LinkFault(
+                            new Partition(links.partition().description(), left), links.scope(), links.effect()))
+                    .map(left -> new ActiveFault(active.id(), new NetworkFault(left), active.since(), active.proof()));
+        }
+        return active.fault() instanceof NodeFault fault
+                        && changed.contains(fault.node())
+                        && (!exists.test(fault.node()) || mechanism(active).isLost())
+                ? Optional.empty()
+                : Optional.of(active);
     }
 
     /** Makes all links match the active faults again; see {@link #adrift}. */

@@ -20,6 +20,12 @@ import io.nonet.cli.launch.RemovalCommands;
 import io.nonet.cli.launch.UpCommand;
 import io.nonet.cli.launch.UpgradeCommand;
 import io.nonet.cli.launch.VersionsCommand;
+import io.nonet.cli.operate.ConfigureCommand;
+import io.nonet.cli.operate.CopyCommand;
+import io.nonet.cli.operate.NodeCommand;
+import io.nonet.cli.operate.RotateCommand;
+import io.nonet.cli.operate.SnapshotCommand;
+import io.nonet.cli.test.BugCommand;
 import io.nonet.cli.test.JudgeCommand;
 import io.nonet.cli.test.ReportCommand;
 import io.nonet.cli.test.ScenarioCommand;
@@ -33,6 +39,7 @@ import io.nonet.cli.use.StatusCommand;
 import io.nonet.cli.use.UiCommand;
 import io.nonet.cluster.Keep;
 import io.nonet.reports.ReportFormat;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Versions;
 import java.time.Duration;
@@ -77,6 +84,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("ui", UiCommand::new);
         COMMANDS.put("exec", NodeCommands.Exec::new);
         COMMANDS.put("logs", NodeCommands.Logs::new);
+        COMMANDS.put("cp", CopyCommand::new);
         COMMANDS.put("partition", PartitionCommand::new);
         COMMANDS.put("slow", LinkCommands.Slow::new);
         COMMANDS.put("loss", LinkCommands.Loss::new);
@@ -88,12 +96,17 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("restart", ServiceCommands.Restart::new);
         COMMANDS.put("seal", ServiceCommands.Seal::new);
         COMMANDS.put("upgrade", UpgradeCommand::new);
+        COMMANDS.put("configure", ConfigureCommand::new);
+        COMMANDS.put("node", NodeCommand::new);
+        COMMANDS.put("snapshot", SnapshotCommand::new);
+        COMMANDS.put("rotate", RotateCommand::new);
         COMMANDS.put("torture", TortureCommand::new);
         COMMANDS.put("judge", JudgeCommand::new);
         COMMANDS.put("heal", HealCommand::new);
         COMMANDS.put("faults", FaultsCommand::new);
         COMMANDS.put("try", TryCommand::new);
         COMMANDS.put("scenario", ScenarioCommand::new);
+        COMMANDS.put("bug", BugCommand::new);
         COMMANDS.put("dashboard", DashboardCommand::new);
         COMMANDS.put("report", ReportCommand::new);
         COMMANDS.put("stop", PowerCommands.Stop::new);
@@ -188,6 +201,7 @@ public final class Main implements Callable<Integer> {
         boolean runsCommand = line.getCommand() instanceof NodeCommands.Exec;
         return line.setExpandAtFiles(!runsCommand)
                 .registerConverter(Duration.class, HumanText::parseDuration)
+                .registerConverter(Agent.class, HumanText.enumConverter(Agent.class))
                 .registerConverter(Layout.class, HumanText.enumConverter(Layout.class))
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
                 .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))

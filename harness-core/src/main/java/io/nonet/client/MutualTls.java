@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client's certificate and the CA that it trusts, for connections to agents.
  *
- * <p>Create it once per cluster and share it between the clients of all nodes. Immutable and thread-safe; needs no closing.
+ * <p>Create it once per cluster and share it between the clients of all nodes. Thread-safe; needs no closing.
  */
 public final class MutualTls {
 
@@ -51,8 +52,11 @@ public final class MutualTls {
 
     private final OkHttpClient http;
 
-    private MutualTls(OkHttpClient http) {
+    private final Credentials credentials;
+
+    private MutualTls(OkHttpClient http, Credentials credentials) {
         this.http = http;
+        this.credentials = credentials;
     }
 
     /**
@@ -63,20 +67,34 @@ public final class MutualTls {
     public static MutualTls client(Identity identity, String caCertificatePem) {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(caCertificatePem, "caCertificatePem");
-        return new MutualTls(withTls(identity, caCertificatePem)
-                .connectionSpecs(List.of(ConnectionSpec.RESTRICTED_TLS))
-                // One call per connection: a cut connection fails only one call, and no reader thread is needed.
-                .protocols(List.of(Protocol.HTTP_1_1))
-                // The harness reports what happened to each call; nothing is retried, redirected or sent elsewhere.
-                .retryOnConnectionFailure(false)
-                .followRedirects(false)
-                .fastFallback(false)
-                .proxy(Proxy.NO_PROXY)
-                // Each call sets a limit for the whole call instead.
-                .connectTimeout(Duration.ZERO)
-                .readTimeout(Duration.ZERO)
-                .writeTimeout(Duration.ZERO)
-                .build());
+        Credentials credentials = new Credentials(identity, caCertificatePem);
+        return new MutualTls(
+                withTls(credentials)
+                        .connectionSpecs(List.of(ConnectionSpec.RESTRICTED_TLS))
+                        // One call per connection: a cut connection fails only one call, and no reader thread is
+                        // needed.
+                        .protocols(List.of(Protocol.HTTP_1_1))
+                        // The harness reports what happened to each call; nothing is retried, redirected or sent
+                        // elsewhere.
+                        .retryOnConnectionFailure(false)
+                        .followRedirects(false)
+                        .fastFallback(false)
+                        .proxy(Proxy.NO_PROXY)
+                        // Each call sets a limit for the whole call instead.
+                        .connectTimeout(Duration.ZERO)
+                        .readTimeout(Duration.ZERO)
+                        .writeTimeout(Duration.ZERO)
+                        .build(),
+                credentials);
+    }
+
+    /**
+     * From now on all clients that share this open their new connections with other certificates.
+     *
+     * @throws IllegalArgumentException as {@link #client} does
+     */
+    public void renew(Identity identity, String caCertificatePem) {
+        credentials.set(identity, caCertificatePem);
     }
 
     /**
@@ -85,9 +103,8 @@ public final class MutualTls {
      * @throws IllegalArgumentException as {@link #client} does
      */
     public static KeyManager presenting(Identity identity) {
-        X509Certificate[] chain = certificates("the client's certificate", identity.certificatePem());
-        return presenting(
-                chain, key(identity.privateKeyPem(), chain[0].getPublicKey().getAlgorithm()));
+        OwnCertificate own = OwnCertificate.of(identity);
+        return presenting(() -> own);
     }
 
     /** A client with a connection pool of its own, so that one node's dead connections can be dropped alone. */
@@ -98,8 +115,59 @@ public final class MutualTls {
     }
 
     /** Sets up Java's TLS without key stores: loading them would take longer than the few calls of a command. */
-    private static OkHttpClient.Builder withTls(Identity identity, String caCertificatePem) {
-        KeyManager own = presenting(identity);
+    private static OkHttpClient.Builder withTls(Credentials credentials) {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {presenting(() -> credentials.own)}, new TrustManager[] {credentials}, null);
+            return new OkHttpClient.Builder().sslSocketFactory(context.getSocketFactory(), credentials);
+        } catch (GeneralSecurityException failure) {
+            throw new IllegalArgumentException("Java can't use these certificates for TLS", failure);
+        }
+    }
+
+    private record OwnCertificate(List<X509Certificate> chain, PrivateKey key) {
+        static OwnCertificate of(Identity identity) {
+            List<X509Certificate> chain = List.of(certificates("the client's certificate", identity.certificatePem()));
+            return new OwnCertificate(
+                    chain,
+                    MutualTls.key(
+                            identity.privateKeyPem(),
+                            chain.get(0).getPublicKey().getAlgorithm()));
+        }
+    }
+
+    /** The current certificates. As a trust manager it asks Java's own, for the current authorities. */
+    private static final class Credentials implements X509TrustManager {
+        private volatile OwnCertificate own;
+        private volatile X509TrustManager trusted;
+
+        Credentials(Identity identity, String caCertificatePem) {
+            own = OwnCertificate.of(identity);
+            trusted = trusting(caCertificatePem);
+        }
+
+        void set(Identity identity, String caCertificatePem) {
+            own = OwnCertificate.of(identity);
+            trusted = trusting(caCertificatePem);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            trusted.checkClientTrusted(chain, type);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            trusted.checkServerTrusted(chain, type);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return trusted.getAcceptedIssuers();
+        }
+    }
+
+    private static X509TrustManager trusting(String caCertificatePem) {
         X509Certificate[] authorities = certificates("the CA certificate", caCertificatePem);
         try {
             PKIXBuilderParameters rules = new PKIXBuilderParameters(
@@ -111,11 +179,7 @@ public final class MutualTls {
             rules.setRevocationEnabled(false);
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(new CertPathTrustManagerParameters(rules));
-            TrustManager[] trusted = trust.getTrustManagers();
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {own}, trusted, null);
-            return new OkHttpClient.Builder()
-                    .sslSocketFactory(context.getSocketFactory(), (X509TrustManager) trusted[0]);
+            return (X509TrustManager) trust.getTrustManagers()[0];
         } catch (GeneralSecurityException failure) {
             throw new IllegalArgumentException("Java can't use these certificates for TLS", failure);
         }
@@ -148,7 +212,7 @@ public final class MutualTls {
     }
 
     /** Presents the same client certificate to every server, whatever CAs the server accepts; never acts as a server. */
-    private static KeyManager presenting(X509Certificate[] chain, PrivateKey key) {
+    private static KeyManager presenting(Supplier<OwnCertificate> own) {
         return new X509ExtendedKeyManager() {
             @Override
             public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
@@ -163,12 +227,12 @@ public final class MutualTls {
 
             @Override
             public X509Certificate[] getCertificateChain(String alias) {
-                return chain;
+                return own.get().chain().toArray(X509Certificate[]::new);
             }
 
             @Override
             public PrivateKey getPrivateKey(String alias) {
-                return key;
+                return own.get().key();
             }
 
             @Override

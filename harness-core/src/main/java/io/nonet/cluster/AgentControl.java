@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import io.nonet.client.AutopilotHealth;
+import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.topology.Agent;
@@ -38,6 +39,8 @@ interface AgentControl {
     RaftConfiguration configuration(NodeSpec server);
 
     AutopilotHealth autopilot();
+
+    GossipKeyring keyring(NodeSpec server);
 
     /** With ACLs, creates those of Nonet's tokens that do not exist. Needs a leader; safe to repeat. */
     void createTokens();

@@ -13,6 +13,7 @@ import io.nonet.topology.NodeSpec;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +123,35 @@ public class AgentSystem {
      */
     public NodeSpec majorityLeader() {
         return leader(servers(), servers().size() / 2 + 1, this::shortLimit);
+    }
+
+    /** A server that says that it leads, however few of the others are left. */
+    Optional<NodeSpec> selfDeclaredLeader() {
+        Map<NodeSpec, String> answers = Parallel.byItem(servers(), node -> leaderSeenBy(node, this::shortLimit));
+        return servers().stream()
+                .filter(server -> server.name().equals(answers.get(server)))
+                .findFirst();
+    }
+
+    /** Those of these nodes that run the agent, in the order of a rolling restart: the followers, the leader, and then the others. */
+    public List<NodeSpec> inRollingOrder(List<NodeSpec> nodes) {
+        Optional<NodeSpec> leader = selfDeclaredLeader();
+        return agents().stream()
+                .filter(nodes::contains)
+                .sorted(Comparator.comparing((NodeSpec node) -> !node.is(agent.servers()))
+                        .thenComparing(node -> leader.equals(Optional.of(node))))
+                .toList();
+    }
+
+    /**
+     * Restarts the agent of a node, as a step of the run. Returns once it answers; while there is a leader, also once a server has applied
+     * its log again, and the checks pass that did before. Tasks keep running.
+     *
+     * @throws NotReadyException if the agent keeps crashing or does not answer; the message has the end of its log
+     */
+    public void restart(NodeSpec node) {
+        AgentRestart restart = new AgentRestart(cluster, node, agent, AgentRestart.START_LIMIT);
+        cluster.shell(node).asCommand("sv restart /etc/service/" + agent.label(), restart::run);
     }
 
     /** A server that follows the leader of the majority; the leader itself if nobody does, and empty if there is none. */

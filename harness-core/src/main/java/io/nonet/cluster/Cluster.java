@@ -12,7 +12,6 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.TokenNames;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +31,9 @@ public final class Cluster implements AutoCloseable {
     private static final String ANY_SERVER = "";
 
     private volatile Topology topology;
-    private final Place place;
-    private final Map<String, Machine> machines = new LinkedHashMap<>();
+    private final Provisioner provisioner;
+    private final Map<String, Machine> machines = new ConcurrentHashMap<>();
+    private final Map<Agent, String> ownTokens = new ConcurrentHashMap<>();
     private final Map<String, ConsulClient> consul = new ConcurrentHashMap<>();
     private final Map<String, NomadClient> nomad = new ConcurrentHashMap<>();
     private final ClusterDirectory directory;
@@ -52,20 +52,20 @@ public final class Cluster implements AutoCloseable {
     /** @param machines those that exist, in node order */
     Cluster(
             Topology topology,
-            Place place,
+            Provisioner provisioner,
             List<Machine> machines,
             ClusterDirectory directory,
             Timeline timeline,
             Runnable onClose) {
         this.topology = topology;
-        this.place = place;
+        this.provisioner = provisioner;
         this.directory = directory;
         this.timeline = timeline;
         this.onClose = onClose;
         machines.forEach(machine -> this.machines.put(machine.node().name(), machine));
     }
 
-    /** The nodes and the versions they run now; {@link #upgrade} changes it. */
+    /** The nodes and the versions they run now; {@link #upgrade} and {@link NodeChanges} change it. */
     public Topology topology() {
         return topology;
     }
@@ -76,12 +76,18 @@ public final class Cluster implements AutoCloseable {
 
     /** Where it runs, and which features it supports there. */
     public Place place() {
-        return place;
+        return provisioner.place();
+    }
+
+    Provisioner provisioner() {
+        return provisioner;
     }
 
     /** All machines that exist, in node order. */
     public List<Machine> machines() {
-        return List.copyOf(machines.values());
+        return topology.nodes().stream()
+                .flatMap(node -> findMachine(node).stream())
+                .toList();
     }
 
     /** The machines that are off, in node order. */
@@ -231,7 +237,15 @@ public final class Cluster implements AutoCloseable {
     public Optional<String> operatorToken(Agent agent) {
         return topology.acl() && topology.agents().contains(agent)
                 ? Optional.of(token(TokenNames.operator(agent)))
-                : Optional.empty();
+                : Optional.ofNullable(ownTokens.get(agent));
+    }
+
+    /** For a cluster whose ACLs you have turned on yourself: the clients that you get from now on have this token. Earlier ones do not. */
+    public void useOperatorToken(Agent agent, String secret) {
+        timeline.keepSecret(List.of(secret));
+        ownTokens.put(agent, secret);
+        consul.clear();
+        nomad.clear();
     }
 
     /** The secret of one of Nonet's tokens. From the first call on, the timeline records none of them. */
@@ -290,9 +304,9 @@ public final class Cluster implements AutoCloseable {
      *     pass again
      */
     public void upgrade(NodeSpec node, Agent agent, String version) {
-        place.require(Capability.UPGRADES);
+        place().require(Capability.UPGRADES);
         VersionCheck.requireUpgradable(topology, topology.withUpgraded(node, agent, version));
-        new AgentUpgrade(this, node, agent, version, AgentUpgrade.START_LIMIT).run();
+        new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT).run();
     }
 
     /** Records that an agent will run another version from its next start on. */
@@ -300,6 +314,30 @@ public final class Cluster implements AutoCloseable {
         Topology upgraded = topology.withUpgraded(node, agent, version);
         directory.writeVersions(upgraded);
         topology = upgraded;
+    }
+
+    /** Takes other nodes. The machines of those that are gone are forgotten. */
+    synchronized void recordNodes(Topology changed) {
+        directory.writeVersions(changed);
+        topology = changed;
+        tokens = null;
+        machines.values().removeIf(machine -> !changed.nodes().contains(machine.node()));
+    }
+
+    /** Takes a node's new machine; empty if it has none for now. */
+    void recordMachine(NodeSpec node, Optional<Machine> machine) {
+        machine.ifPresentOrElse(made -> machines.put(node.name(), made), () -> machines.remove(node.name()));
+    }
+
+    /** Replaces the operator's certificates, in the folder and for all clients. */
+    synchronized void recordAccess(Access access) {
+        directory.writeCertificates(access);
+        tls().renew(access.operator(), access.caCertificatePem());
+    }
+
+    /** Runs commands on a node, as steps of the run. */
+    public NodeShell shell(NodeSpec node) {
+        return new NodeShell(this, node);
     }
 
     public ClusterDirectory directory() {

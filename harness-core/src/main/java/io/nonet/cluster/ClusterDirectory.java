@@ -12,7 +12,9 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.TokenNames;
+import io.nonet.topology.pki.Authority;
 import io.nonet.topology.pki.Identity;
+import io.nonet.topology.pki.PkiException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -23,16 +25,19 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * The local folder of a cluster, {@code .nonet/<cluster>/}, with its certificates, tokens and state.
+ * The local folder of a cluster, {@code .nonet/<cluster>/}, with its certificates, keys, tokens and state.
  *
- * <p>Only its owner can read the folder (mode 0700) and its files (0600). It does not contain the CA's key. Methods that read, write or
+ * <p>Only its owner can read the folder (mode 0700) and its files (0600). Methods that read, write or
  * delete throw {@link EnvironmentUnusableException} if that fails.
  *
  * @param path absolute
@@ -113,6 +118,67 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(token(name));
         }
         Files.deleteIfExists(tokens());
+    }
+
+    /** The certificate and key of the authority that signs new certificates. */
+    private Path authority() {
+        return path.resolve("authority.pem");
+    }
+
+    void writeAuthority(Authority authority) {
+        write(authority(), authority.withKeyPem().getBytes(UTF_8));
+    }
+
+    /** Empty if an earlier Nonet launched the cluster, which kept no key. */
+    Optional<Authority> readAuthority() {
+        try {
+            String trusted = read().caCertificatePem();
+            // An earlier Nonet leaves this file when it renews or launches a cluster.
+            return readIfPresent(authority()).map(Authority::new).filter(own -> trusted.contains(own.certificatePem()));
+        } catch (PkiException e) {
+            throw new EnvironmentUnusableException(
+                    authority() + " is damaged.", "Make a new authority with nonet rotate ca.", e);
+        }
+    }
+
+    private Path gossipKey(Agent agent) {
+        return path.resolve(agent.label() + "-gossip.key");
+    }
+
+    /** Records the key that new nodes get. */
+    void writeGossipKey(Agent agent, String key) {
+        write(gossipKey(agent), key.getBytes(UTF_8));
+    }
+
+    /** Empty if an earlier Nonet launched the cluster. */
+    Optional<String> readGossipKey(Agent agent) {
+        return readIfPresent(gossipKey(agent)).map(String::strip);
+    }
+
+    /** The ids that Nomad's nodes had when snapshots were saved, by which these are known even after all nodes have new ones. */
+    private Path savedIds() {
+        return path.resolve("saved-ids");
+    }
+
+    List<String> readSavedIds() {
+        return readIfPresent(savedIds()).orElse("").lines().toList();
+    }
+
+    void addSavedIds(Collection<String> ids) {
+        Set<String> all = new TreeSet<>(ids);
+        all.addAll(readSavedIds());
+        write(savedIds(), String.join("\n", all).getBytes(UTF_8));
+    }
+
+    private static Optional<String> readIfPresent(Path file) {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot read " + file + ": " + FileErrors.reason(e), "Check who owns it.", e);
+        }
     }
 
     /** The file with the active faults. */
@@ -209,6 +275,7 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(faults());
             Files.deleteIfExists(lastFault());
             Files.deleteIfExists(versions());
+            Files.deleteIfExists(savedIds());
             deleteTokens();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
@@ -269,7 +336,19 @@ public record ClusterDirectory(Path path) {
     /** Removes Nonet's files, and then the folders if they are empty. Other files stay. */
     public void delete() {
         List<Path> files = List.of(
-                ca(), certificate(), key(), pkcs12(), faults(), lastFault(), faultsLock(), useLock(), versions());
+                ca(),
+                certificate(),
+                key(),
+                pkcs12(),
+                faults(),
+                lastFault(),
+                faultsLock(),
+                useLock(),
+                versions(),
+                authority(),
+                savedIds(),
+                gossipKey(Agent.CONSUL),
+                gossipKey(Agent.NOMAD));
         try {
             for (Path file : files) {
                 Files.deleteIfExists(file);

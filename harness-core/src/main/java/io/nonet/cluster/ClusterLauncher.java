@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
@@ -81,8 +82,12 @@ public record ClusterLauncher(
             directory.write(
                     new Access(secrets.join().caCertificatePem(), secrets.join().operator()));
             directory.writeTokens(secrets.join().tokens());
+            directory.writeAuthority(issuer.join().authority());
+            directory.writeGossipKey(Agent.CONSUL, secrets.join().consulGossipKey());
+            directory.writeGossipKey(Agent.NOMAD, secrets.join().nomadGossipKey());
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
-            Cluster cluster = new Cluster(topology, recordPlace(timeline), machines, directory, timeline, onClose);
+            recordPlace(timeline);
+            Cluster cluster = new Cluster(topology, provisioner, machines, directory, timeline, onClose);
             try {
                 new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
             } catch (NotReadyException | MachineException e) {
@@ -104,8 +109,7 @@ public record ClusterLauncher(
     }
 
     /** The files of a node. A file named {@code down} keeps the machine from starting a service that the node does not run. */
-    private static List<MachineFile> files(
-            Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
+    static List<MachineFile> files(Topology topology, NodeSpec node, Addresses addresses, ClusterSecrets secrets) {
         List<MachineFile> files = new ArrayList<>(MachineFiles.render(topology, node, addresses, secrets));
         Set<Service> unwanted = EnumSet.complementOf(EnumSet.copyOf(Service.of(topology, node)));
         unwanted.remove(Service.VAULT); // not in the image
@@ -115,12 +119,11 @@ public record ClusterLauncher(
         return files;
     }
 
-    /** The provider and the features that it lacks, which each run records. */
-    private Place recordPlace(Timeline timeline) {
+    /** Records the provider, and the features that it lacks. */
+    private void recordPlace(Timeline timeline) {
         Place place = provisioner.place();
         timeline.record(new Observation.Placed(
                 place.name(), place.lacks().stream().map(Capability::words).toList()));
-        return place;
     }
 
     private void destroy(String name, ClusterDirectory directory) {
@@ -140,6 +143,22 @@ public record ClusterLauncher(
     /** Like {@link #attach(String, Timeline)}, for a cluster that was {@linkplain #find found} before. */
     public Cluster attach(ProvisionedCluster found, Timeline timeline) {
         Topology topology = found.topology().orElseThrow(() -> incomplete(found.name()));
+        if (found.complete()
+                && provisioner.nodes().isPresent()
+                && !found.machines().isEmpty()) {
+            topology.nodes().stream()
+                    .filter(node -> found.machines().stream()
+                            .noneMatch(machine -> machine.node().equals(node)))
+                    .findFirst()
+                    .ifPresent(node -> {
+                        throw new EnvironmentUnusableException(
+                                "Cluster " + found.name() + " is incomplete: the machine of " + node.name()
+                                        + " is gone.",
+                                "nonet node replace " + node.name() + " --name " + found.name()
+                                        + " makes a new one; nonet down --name " + found.name()
+                                        + " removes what is left of the cluster.");
+                    });
+        }
         if (!found.complete() || found.machines().size() < topology.nodes().size()) {
             throw incomplete(found.name());
         }
@@ -159,7 +178,8 @@ public record ClusterLauncher(
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Only leftovers of cluster " + found.name() + " exist; its topology is unknown.",
                         "Remove them: nonet down --name " + found.name() + "."));
-        return new Cluster(topology, recordPlace(timeline), found.machines(), directory(found), timeline, () -> {});
+        recordPlace(timeline);
+        return new Cluster(topology, provisioner, found.machines(), directory(found), timeline, () -> {});
     }
 
     /**
@@ -169,12 +189,17 @@ public record ClusterLauncher(
      */
     public void renew(ProvisionedCluster cluster) {
         Topology topology = cluster.topology().orElseThrow(() -> incomplete(cluster.name()));
-        Addresses addresses = Addresses.assign(topology, topology.subnet().orElseThrow());
-        ClusterSecrets secrets = ClusterSecrets.generate(topology, addresses, lifetime, clock);
+        Addresses addresses = provisioner
+                .nodes()
+                .map(nodes -> nodes.addresses(cluster.name()))
+                .orElseGet(() -> Addresses.assign(topology, topology.subnet().orElseThrow()));
+        SecretsIssuer issuer = new SecretsIssuer(topology, lifetime, clock);
+        ClusterSecrets secrets = issuer.issue(addresses);
         Parallel.forEach(cluster.machines(), machine -> {
             machine.powerOff();
             machine.write(MachineFiles.certificates(machine.node(), secrets));
         });
+        directory(cluster).writeAuthority(issuer.authority());
         // Last: if this is interrupted, the next start finds the expired certificate here and renews all again.
         directory(cluster).writeCertificates(new Access(secrets.caCertificatePem(), secrets.operator()));
     }

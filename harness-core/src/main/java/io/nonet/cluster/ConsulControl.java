@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.AutopilotHealth;
+import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.consul.Consistency;
@@ -75,6 +76,11 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     }
 
     @Override
+    public GossipKeyring keyring(NodeSpec server) {
+        return cluster.consul(server).agent().keyring();
+    }
+
+    @Override
     public void createTokens() {
         createMissingTokens();
         // An agent whose token was refused registers nothing more for up to 30 s, unless its token changes.
@@ -85,7 +91,7 @@ record ConsulControl(Cluster cluster) implements AgentControl {
         });
     }
 
-    private void createMissingTokens() {
+    void createMissingTokens() {
         Map<String, String> rules = Components.consulTokens(cluster.topology());
         Parallel.forEach(missingTokens(), name -> cluster.consul()
                 .acl()

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
+import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.consul.CatalogService;
@@ -80,6 +81,11 @@ record NomadControl(Cluster cluster) implements AgentControl {
     @Override
     public AutopilotHealth autopilot() {
         return cluster.nomad().operator().autopilotHealth();
+    }
+
+    @Override
+    public GossipKeyring keyring(NodeSpec server) {
+        return cluster.nomad(server).agent().keyring();
     }
 
     /** Only the operator has one: agents know each other by their certificates. */

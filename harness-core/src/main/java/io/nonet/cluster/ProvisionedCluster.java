@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * An existing cluster, complete or not, as found by its labels.
  *
- * @param topology as it was launched; empty if unknown, as after a launch that was killed early
+ * @param topology as it was launched, or when its nodes last changed; empty if unknown, as after a launch that was killed early
  * @param machines the existing machines, up or not, in node order
  * @param complete whether its launch was finished
  */

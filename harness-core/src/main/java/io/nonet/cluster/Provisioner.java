@@ -45,6 +45,11 @@ public interface Provisioner {
             Function<NodeSpec, List<MachineFile>> files,
             Consumer<NodeSpec> started);
 
+    /** Creates and removes single machines of running clusters; empty if this provider cannot. */
+    default Optional<NodeProvisioner> nodes() {
+        return Optional.empty();
+    }
+
     /** Marks a cluster as complete, so that {@code nonet sweep} does not take it for an interrupted launch. */
     void complete(String cluster);
 

@@ -59,6 +59,13 @@ public final class TopologyText {
         }
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
+        for (List<NodeSpec> earlier : topology.earlierNodes()) {
+            ArrayNode then = label.withArray("earlier-nodes").addArray();
+            earlier.forEach(node -> write(node, then.addObject()));
+        }
+        if (!addresses.equals(Addresses.assign(topology, addresses.subnet()))) {
+            label.set("addresses", JSON.valueToTree(addresses.byNode()));
+        }
         return label.toString();
     }
 
@@ -137,9 +144,27 @@ public final class TopologyText {
                     label.path("connect").asBoolean(),
                     label.has("vault"),
                     label.path("vault").asText(Versions.DEFAULT_VAULT),
-                    label.path("client-disks").asBoolean()));
+                    label.path("client-disks").asBoolean(),
+                    label.path("earlier-nodes")
+                            .valueStream()
+                            .map(nodes ->
+                                    nodes.valueStream().map(TopologyText::node).toList())
+                            .toList()));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
+        }
+    }
+
+    /** The addresses in a text from which this topology was read. */
+    public static Addresses addresses(Topology topology, String text) {
+        Subnet subnet = topology.subnet().orElseThrow();
+        try {
+            JsonNode byNode = JSON.readTree(text).path("addresses");
+            return byNode.isMissingNode()
+                    ? Addresses.assign(topology, subnet)
+                    : new Addresses(subnet, JSON.convertValue(byNode, new TypeReference<Map<String, String>>() {}));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("Expected the text of a topology", e);
         }
     }
 }

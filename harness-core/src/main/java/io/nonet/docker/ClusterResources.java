@@ -20,6 +20,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,10 +104,7 @@ record ClusterResources(
                 cluster,
                 topology,
                 lease.map(Lease::renewed),
-                topology.map(known -> machines(
-                                docker,
-                                known,
-                                Addresses.assign(known, known.subnet().orElseThrow())))
+                topology.map(known -> machines(docker, known, addresses().orElseThrow()))
                         .orElse(List.of()),
                 volumes.stream().anyMatch(volume -> volume.getLabels().containsKey(Labels.COMPLETE)));
     }
@@ -151,10 +149,39 @@ record ClusterResources(
     }
 
     private Optional<Topology> topology() {
-        return networks.stream()
-                .flatMap(network ->
-                        TopologyText.read(cluster, network.getLabels().get(Labels.TOPOLOGY)).stream())
-                .findFirst();
+        return topologyText().flatMap(text -> TopologyText.read(cluster, text));
+    }
+
+    Optional<Addresses> addresses() {
+        return topology().flatMap(known -> topologyText().map(text -> TopologyText.addresses(known, text)));
+    }
+
+    /** That of the last change, or else of the launch. */
+    private Optional<String> topologyText() {
+        return labels().filter(labels -> labels.containsKey(Labels.TOPOLOGY))
+                .max(Comparator.comparingInt(ClusterResources::change))
+                .map(labels -> labels.get(Labels.TOPOLOGY));
+    }
+
+    /** How often the nodes were changed. */
+    int changes() {
+        return labels().mapToInt(ClusterResources::change).max().orElse(0);
+    }
+
+    private static int change(Map<String, String> labels) {
+        return Integer.parseInt(labels.getOrDefault(Labels.CHANGE, "0"));
+    }
+
+    /** Removes the container of a node, and the volume that only it has. */
+    void removeNode(DockerClient docker, String node) {
+        String name = MachineContainer.name(cluster, node);
+        containers.stream()
+                .filter(container -> node.equals(container.getLabels().get(Labels.NODE)))
+                .forEach(container -> removeContainer(docker, container.getId()));
+        volumes.stream()
+                .filter(volume -> volume.getName().equals(name + MachineContainer.ENGINE_VOLUME))
+                .forEach(volume -> removeIfPresent(
+                        () -> docker.removeVolumeCmd(volume.getName()).exec()));
     }
 
     /** Removes a cluster and returns the number of removed resources. */

@@ -10,6 +10,7 @@ import io.nonet.cluster.Capability;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.NodeProvisioner;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Place;
 import io.nonet.cluster.ProvisionedCluster;
@@ -274,9 +275,7 @@ public final class DockerProvisioner implements Provisioner {
         // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
         // call is in progress any more, so that a removal finds all containers.
         Parallel.forEach(PARALLEL, topology.nodes(), node -> {
-            Map<String, String> labels = labels(topology.name(), lease);
-            labels.put(Labels.NODE, node.name());
-            labels.put(Labels.ROLE, node.role().label());
+            Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
             var container = new MachineContainer(docker(), topology, node, addresses.of(node), labels);
             container.create(withheld);
             container.start(files);
@@ -290,6 +289,11 @@ public final class DockerProvisioner implements Provisioner {
                     "Another process removes containers here, perhaps nonet sweep; stop it and launch again.");
         }
         return created.machines(docker(), topology, addresses);
+    }
+
+    @Override
+    public Optional<NodeProvisioner> nodes() {
+        return Optional.of(new DockerNodes(docker(), this::preflight));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nonet.docker;
 
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
+import io.nonet.topology.NodeSpec;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,8 +20,10 @@ public final class Labels {
     static final String OWNER = "nonet.owner";
     static final String DETACHED = "nonet.detached";
     static final String DIRECTORY = "nonet.directory";
-    /** On the network: the topology as JSON; see {@link io.nonet.cluster.TopologyText}. */
+    /** On the network, and beside {@link #CHANGE}: the topology as JSON; see {@link io.nonet.cluster.TopologyText}. */
     static final String TOPOLOGY = "nonet.topology";
+    /** On a volume for each change of the nodes: its number, from 1. */
+    static final String CHANGE = "nonet.change";
     /** On a volume that exists once the launch has finished. */
     static final String COMPLETE = "nonet.complete";
 
@@ -38,6 +41,13 @@ public final class Labels {
         labels.put(DETACHED, Boolean.toString(lease.detached()));
         labels.put(DIRECTORY, lease.directory().toString());
         labels.put(OWN_CONTROL_GROUPS, "true");
+        return labels;
+    }
+
+    static Map<String, String> ofNode(Map<String, String> ofCluster, NodeSpec node) {
+        Map<String, String> labels = new LinkedHashMap<>(ofCluster);
+        labels.put(NODE, node.name());
+        labels.put(ROLE, node.role().label());
         return labels;
     }
 

@@ -50,6 +50,9 @@ record MachineContainer(
             // Toxiproxy dials one connection of a link after another: a dead peer blocks the link for 3 s, not 70 s.
             "net.ipv4.tcp_syn_retries", "1");
 
+    /** Follows the container's name in that of the volume of its own engine. */
+    static final String ENGINE_VOLUME = "-docker";
+
     private static final Set<String> NEWEST = Set.of("PERFMON", "BPF", "CHECKPOINT_RESTORE");
 
     /** Of SELinux: its rules for containers forbid the packet filter, mounts and the engine inside. */
@@ -91,7 +94,7 @@ record MachineContainer(
         Map<String, String> volumes = new TreeMap<>();
         if (Service.of(topology, node).contains(Service.DOCKERD)) {
             // overlay2 does not stack on the container's own overlay file system.
-            volumes.put(name() + "-docker", "/var/lib/docker");
+            volumes.put(name() + ENGINE_VOLUME, "/var/lib/docker");
         }
         if (node.is(Role.NOMAD_CLIENT)) {
             volumes.put(topology.name() + "-nonet-shared", HostVolume.SHARED);

@@ -92,16 +92,7 @@ public final class Story {
     }
 
     private <T> T run(Step started, Supplier<T> action) {
-        timeline.record(started);
-        long start = timeline.nanos();
-        try {
-            T result = action.get();
-            timeline.record(started.finishedAfter(timeline.since(start)));
-            return result;
-        } catch (RuntimeException | Error e) {
-            timeline.record(started.failedAfter(timeline.since(start), reason(e)));
-            throw e;
-        }
+        return timeline.run(started, action, Story::reason);
     }
 
     private static Supplier<Boolean> withResult(Runnable action) {

@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,24 @@ public final class Timeline {
         recorded.add(timed);
         call(listeners, List.of(timed));
         return timed;
+    }
+
+    /**
+     * Runs an action, and records it as a step. An exception marks the step as failed and is thrown on.
+     *
+     * @param reason the words for such an exception
+     */
+    public <T> T run(Observation.Step started, Supplier<T> action, Function<Throwable, String> reason) {
+        record(started);
+        long start = nanos();
+        try {
+            T result = action.get();
+            record(started.finishedAfter(since(start)));
+            return result;
+        } catch (RuntimeException | Error e) {
+            record(started.failedAfter(since(start), reason.apply(e)));
+            throw e;
+        }
     }
 
     /** Replaces these texts with {@code [redacted]} in everything that is recorded from now on. */

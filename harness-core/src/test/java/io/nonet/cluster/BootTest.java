@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -19,7 +20,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -123,7 +123,7 @@ class BootTest {
         AtomicLong nanos = new AtomicLong();
         Cluster cluster = new Cluster(
                 topology,
-                new Place("here", Set.of()),
+                DockerProvisioner.connect(),
                 topology.nodes().stream()
                         .<Machine>map(node -> new Supervised(node, status))
                         .toList(),

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The IPv4 address of every node, such as {@code 10.83.7.11} for {@code consul-0}.
@@ -58,6 +60,33 @@ public record Addresses(Subnet subnet, Map<String, String> byNode) {
             throw new TopologyException("address of a node", "one of the nodes " + known, "\"" + node.name() + "\"");
         }
         return address;
+    }
+
+    /**
+     * The same with an address for a node that no node has now: the one after the highest, or else the lowest that is free.
+     *
+     * @throws TopologyException if the subnet is full
+     */
+    public Addresses withNewAddress(NodeSpec node) {
+        List<String> all = IntStream.rangeClosed(FIRST_HOST, subnet.lastHost())
+                .mapToObj(subnet::address)
+                .toList();
+        int highest = byNode.values().stream().mapToInt(all::indexOf).max().orElse(-1);
+        Map<String, String> changed = new LinkedHashMap<>(byNode);
+        changed.put(
+                node.name(),
+                Stream.concat(all.stream().skip(highest + 1L), all.stream())
+                        .filter(address -> !byNode.containsValue(address))
+                        .findFirst()
+                        .orElseThrow(() -> new TopologyException("subnet", "a free address", subnet + " without one")));
+        return new Addresses(subnet, changed);
+    }
+
+    /** The same without the address of a node. */
+    public Addresses without(NodeSpec node) {
+        Map<String, String> changed = new LinkedHashMap<>(byNode);
+        changed.remove(node.name());
+        return new Addresses(subnet, changed);
     }
 
     static void requireRoom(Subnet subnet, int nodes) {

@@ -73,6 +73,16 @@ public record ConfigurationFile(Agent agent, Set<Role> roles, String name, Strin
         throw new TopologyException("the role in " + named, "one of " + String.join(", ", known), parts[0]);
     }
 
+    /** The keys of this file that an agent reads only when it starts, such as {@code client.meta}; by Consul 1.14 and Nomad 1.6. */
+    public List<String> keysThatNeedRestart() {
+        return ReloadedKeys.others(agent, name, text);
+    }
+
+    /** Its name without the folder, in characters that are safe in any path and command. */
+    public String plainName() {
+        return name.replaceFirst("(?s).*[/\\\\]", "").replaceAll("[^A-Za-z0-9._-]", "-");
+    }
+
     /** Everything but the text, which may be a secret. */
     @Override
     public String toString() {

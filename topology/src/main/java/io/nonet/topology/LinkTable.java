@@ -3,9 +3,12 @@ package io.nonet.topology;
 import io.nonet.topology.internal.Component.Peers;
 import io.nonet.topology.internal.Components;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -23,7 +26,32 @@ public final class LinkTable {
     private final Map<NodeSpec, List<ListenedLink>> byNode = new LinkedHashMap<>();
 
     private LinkTable(Topology topology) {
-        topology.nodes().forEach(node -> byNode.put(node, linksAt(node, topology)));
+        // A link that keeps its port keeps its connections, when other nodes come and go.
+        for (List<NodeSpec> earlier : topology.earlierNodes()) {
+            follow(topology.withNodes(earlier));
+        }
+        follow(topology);
+    }
+
+    private void follow(Topology topology) {
+        Map<NodeSpec, List<ListenedLink>> before = Map.copyOf(byNode);
+        byNode.clear();
+        topology.nodes()
+                .forEach(node ->
+                        byNode.put(node, withPorts(linksAt(node, topology), before.getOrDefault(node, List.of()))));
+    }
+
+    /** Links that were there before keep their ports, and the others get the lowest that were free. */
+    private static List<ListenedLink> withPorts(List<Link> links, List<ListenedLink> before) {
+        Map<Link, Integer> known =
+                before.stream().collect(Collectors.toMap(ListenedLink::link, ListenedLink::listenPort));
+        Iterator<Integer> free = IntStream.iterate(FIRST_LISTEN_PORT, port -> port + 1)
+                .filter(port -> !known.containsValue(port))
+                .iterator();
+        return links.stream()
+                .map(link -> new ListenedLink(link, known.containsKey(link) ? known.get(link) : free.next()))
+                .sorted(Comparator.comparingInt(ListenedLink::listenPort))
+                .toList();
     }
 
     /** The links of a topology; the same topology always gives the same order and the same ports. */
@@ -33,7 +61,7 @@ public final class LinkTable {
 
     /**
      * The links that go through a node's Toxiproxy: first those that the node opens, then those that the host opens to it.
-     * Their listen ports are numbered from 20000.
+     * Their listen ports are numbered from 20000. Those to nodes that were added later take the free ones.
      *
      * @throws TopologyException if the node is not in the topology
      */
@@ -52,7 +80,7 @@ public final class LinkTable {
         return byNode.values().stream().flatMap(List::stream).toList();
     }
 
-    private static List<ListenedLink> linksAt(NodeSpec from, Topology topology) {
+    private static List<Link> linksAt(NodeSpec from, Topology topology) {
         List<Link> links = new ArrayList<>();
         for (Peers peers : Components.collect(topology, from, component -> component.links(topology).stream())) {
             peers.nodes().stream()
@@ -60,8 +88,6 @@ public final class LinkTable {
                     .forEach(to -> links.add(new Link(from.name(), to, peers.port())));
         }
         Components.apis(topology, from).forEach(port -> links.add(new Link(Link.HOST, from, port)));
-        return IntStream.range(0, links.size())
-                .mapToObj(i -> new ListenedLink(links.get(i), FIRST_LISTEN_PORT + i))
-                .toList();
+        return links;
     }
 }

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param vault whether it has a Vault server, from which tasks get tokens
  * @param vaultVersion the version of that server, if it has or gets one
  * @param clientDisks whether each Nomad client keeps its allocations on a disk of its own, which a fault can fill
+ * @param earlierNodes the nodes at the launch, and after each change but the last; empty unless {@link #withNodes} made it
  */
 public record Topology(
         String name,
@@ -55,8 +56,12 @@ public record Topology(
         boolean connect,
         boolean vault,
         String vaultVersion,
-        boolean clientDisks) {
+        boolean clientDisks,
+        List<List<NodeSpec>> earlierNodes) {
     static final int MOST_CLIENTS = 50;
+    /** Five, and two that replace some of them. */
+    private static final int MOST_SERVERS = 7;
+
     static final int LONGEST_LABEL = 63;
     static final int LONGEST_NAME = 40;
 
@@ -75,7 +80,8 @@ public record Topology(
         requireLabel("datacenter", requireNonNull(datacenter, "datacenter"), LONGEST_LABEL);
         requireLabel("region", requireNonNull(region, "region"), LONGEST_LABEL);
         nodes = List.copyOf(nodes);
-        requireServers(nodes);
+        earlierNodes = earlierNodes.stream().map(List::copyOf).toList();
+        requireServers(nodes, !earlierNodes.isEmpty());
         requireUniqueNames(nodes);
         requireNonNull(versions, "versions");
         requireRaftMultiplier(raftMultiplier);
@@ -128,7 +134,8 @@ public record Topology(
                 false,
                 false,
                 Versions.DEFAULT_VAULT,
-                false);
+                false,
+                List.of());
     }
 
     /** A topology with the same versions on all nodes and no configuration files of your own. */
@@ -229,13 +236,39 @@ public record Topology(
         return with(other, versions, nodeVersions);
     }
 
+    /**
+     * The same cluster after nodes were added or removed while it ran. It may have any number of servers from 1 to 7. Its links keep their
+     * listen ports.
+     *
+     * @throws TopologyException if another rule is broken
+     */
+    public Topology withNodes(List<NodeSpec> others) {
+        return with(
+                name,
+                others,
+                versions,
+                nodeVersions.stream()
+                        .filter(version -> version.isOfRole() || others.stream().anyMatch(version::appliesTo))
+                        .toList(),
+                Stream.concat(earlierNodes.stream(), Stream.of(nodes)).toList());
+    }
+
     private Topology with(String otherName, Versions other, List<NodeVersion> others) {
+        return with(otherName, nodes, other, others, earlierNodes);
+    }
+
+    private Topology with(
+            String otherName,
+            List<NodeSpec> otherNodes,
+            Versions other,
+            List<NodeVersion> others,
+            List<List<NodeSpec>> earlier) {
         return new Topology(
                 otherName,
                 datacenter,
                 region,
                 subnet,
-                nodes,
+                otherNodes,
                 other,
                 raftMultiplier,
                 drivers,
@@ -247,7 +280,8 @@ public record Topology(
                 connect,
                 vault,
                 vaultVersion,
-                clientDisks);
+                clientDisks,
+                earlier);
     }
 
     /** The versions that a node runs. */
@@ -405,12 +439,17 @@ public record Topology(
         }
     }
 
-    private static void requireServers(List<NodeSpec> nodes) {
+    private static void requireServers(List<NodeSpec> nodes, boolean isRunning) {
         boolean hasConsul = nodes.stream().anyMatch(node -> node.runs(Agent.CONSUL));
         for (Role role : List.of(Role.NOMAD_SERVER, Role.CONSUL_SERVER, Role.NOMAD_CLIENT)) {
-            if (hasConsul || role != Role.CONSUL_SERVER) {
-                requireCount(
-                        role, (int) nodes.stream().filter(node -> node.is(role)).count());
+            int count = (int) nodes.stream().filter(node -> node.is(role)).count();
+            if (!hasConsul && role == Role.CONSUL_SERVER) {
+                continue;
+            }
+            if (isRunning && role != Role.NOMAD_CLIENT) {
+                requireRange(role.label() + "s", count, 1, MOST_SERVERS);
+            } else {
+                requireCount(role, count);
             }
         }
         for (NodeSpec node : nodes) {

@@ -288,7 +288,8 @@ public final class TopologyBuilder {
                 connect,
                 vault,
                 vaultVersion,
-                clientDisks);
+                clientDisks,
+                List.of());
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }

@@ -104,15 +104,31 @@ public record CliContext(
 
     /** Like {@link #attach(String)}; the cluster records to this timeline. */
     public Cluster attach(String cluster, Timeline timeline) {
-        ClusterLauncher launcher = launcherOf(cluster);
+        return launcherOf(cluster).attach(findUnexpired(cluster), timeline);
+    }
+
+    /**
+     * Connects to a cluster whose launch has ended, of which machines may be gone.
+     *
+     * @throws EnvironmentUnusableException if there is none, or its certificates have expired
+     */
+    public Cluster openUnexpired(String cluster) {
+        ProvisionedCluster found = findUnexpired(cluster);
+        Timeline timeline = Timeline.start(clock);
+        return found.complete()
+                ? launcherOf(cluster).open(found, timeline)
+                : launcherOf(cluster).attach(found, timeline);
+    }
+
+    private ProvisionedCluster findUnexpired(String cluster) {
         Instant now = clock.instant();
-        ProvisionedCluster found = launcher.find(cluster);
+        ProvisionedCluster found = launcherOf(cluster).find(cluster);
         found.lease().filter(lease -> lease.hasExpired(now)).ifPresent(lease -> {
             throw new EnvironmentUnusableException(
                     "The certificates of cluster " + cluster + " " + HumanText.expiry(lease.expires(), now) + ".",
                     "./nonet start" + ClusterCommand.nameOption(cluster) + " renews them.");
         });
-        return launcher.attach(found, timeline);
+        return found;
     }
 
     /** A launcher for finding, connecting to and removing clusters. */

@@ -11,6 +11,7 @@ import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.scenarios.drills.Mistakes;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.topology.Agent;
@@ -140,6 +141,7 @@ public final class ScenarioCommand extends CliCommand {
                 "  ./nonet scenario run leader-election node-drain",
                 "  ./nonet scenario run leader-election partition --layout three --acl",
                 "  ./nonet scenario run node-drain --cluster nonet",
+                "  ./nonet scenario run snapshot-rebuild --mistake",
                 "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
                 "  ./nonet scenario run rolling-upgrade --system nomad --from 1.4.3 --to 1.6.3",
@@ -174,6 +176,11 @@ public final class ScenarioCommand extends CliCommand {
                         + " -output prints it. file() can read text files beside it. Default: a small web service.")
         private @Nullable Path job;
 
+        @Option(
+                names = "--mistake",
+                description = "Run drills with their classic mistakes. Such a test passes if the damage shows.")
+        private boolean mistake;
+
         @Mixin
         private final JobCluster jobCluster = new JobCluster();
 
@@ -206,6 +213,12 @@ public final class ScenarioCommand extends CliCommand {
             if (repeat < 1) {
                 throw wrong("--repeat: expected at least 1, found " + repeat);
             }
+            chosen.stream()
+                    .filter(scenario -> mistake && !Mistakes.anyIn(scenario.test()))
+                    .findFirst()
+                    .ifPresent(scenario -> {
+                        throw wrong("--mistake: expected only with drills, found " + scenario.name());
+                    });
             upgrade.requireScenarioIn(names);
             Optional<String> cluster = settings.cluster();
             Map<String, Topology> topologies = new HashMap<>();
@@ -224,7 +237,13 @@ public final class ScenarioCommand extends CliCommand {
             Map<String, String> tags = new HashMap<>();
             plans.forEach((name, plan) -> {
                 topologies.put(name, plan.topology());
-                words.put(name, plan.words());
+                words.put(
+                        name,
+                        Stream.concat(
+                                        plan.words().stream(),
+                                        Stream.of("--mistake").filter(any -> mistake))
+                                .toList());
+                tags.put(name, (mistake ? "" : "!") + Mistakes.TAG);
                 plan.upgrades().ifPresent(upgrades -> {
                     upgrades.tag().ifPresent(tag -> tags.put(name, tag));
                     upgrades.targets()

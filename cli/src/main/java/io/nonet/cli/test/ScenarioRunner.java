@@ -16,6 +16,8 @@ import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.ObservationListener;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.model.UnusableFolderException;
+import io.nonet.scenarios.bugs.Bug;
+import io.nonet.scenarios.bugs.BugShown;
 import io.nonet.topology.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +193,7 @@ record ScenarioRunner(
             // JUnit also reports classes. They count only if they fail as a whole.
             if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
                 Duration took = Duration.between(started, clock.instant());
-                TestOutcome outcome = new TestOutcome(scenario, name(test), took, code(result), folder);
+                TestOutcome outcome = new TestOutcome(scenario, name(test), took, code(test, result), folder);
                 outcomes.add(outcome);
                 if (folder.isEmpty()) {
                     result.getThrowable().ifPresent(failure -> say("  " + failure));
@@ -203,6 +205,15 @@ record ScenarioRunner(
 
         private void say(String line) {
             lines.say(line);
+        }
+
+        /** A test of a bug fails only by that bug. */
+        private static int code(TestIdentifier test, TestExecutionResult result) {
+            boolean isOfBug = test.getSource().orElse(null) instanceof MethodSource source
+                    && source.getJavaMethod().isAnnotationPresent(Bug.class);
+            boolean hasShown = result.getThrowable().orElse(null) instanceof BugShown;
+            int code = code(result);
+            return isOfBug && code == ExitCode.FAILED && !hasShown ? ExitCode.INCONCLUSIVE : code;
         }
 
         /** The exit code for a test's result. The same as in other commands, but an unknown exception means that the test failed. */
@@ -231,6 +242,10 @@ record ScenarioRunner(
         /** Wrong input comes first, since it says nothing about the cluster. A failure is worse than an unsupported environment. */
         private static final List<Integer> WORST_FIRST =
                 List.of(ExitCode.USAGE, ExitCode.FAILED, ExitCode.UNUSABLE, ExitCode.INCONCLUSIVE, ExitCode.OK);
+
+        long count(int code) {
+            return tests.stream().filter(test -> test.code() == code).count();
+        }
 
         int exitCode() {
             return tests.stream()

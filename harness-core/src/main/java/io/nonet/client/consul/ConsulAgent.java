@@ -1,8 +1,13 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.GossipKeyring;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Member;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One agent, and the gossip members it sees. */
 public final class ConsulAgent {
@@ -39,5 +44,43 @@ public final class ConsulAgent {
      */
     public void join(String address) {
         api.put("/v1/agent/join/{address}", address).send();
+    }
+
+    /** The keys of the gossip that this agent takes part in. */
+    public GossipKeyring keyring() {
+        return new GossipKeyring() {
+            @Override
+            public Set<String> keys() {
+                return api.get("/v1/operator/keyring").send().listOf(JsonNode.class).stream()
+                        .flatMap(pool -> pool.path("Keys").propertyStream())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toUnmodifiableSet());
+            }
+
+            @Override
+            public void install(String key) {
+                api.post("/v1/operator/keyring").json(Map.of("Key", key)).send();
+            }
+
+            @Override
+            public void use(String key) {
+                api.put("/v1/operator/keyring").json(Map.of("Key", key)).send();
+            }
+
+            @Override
+            public void remove(String key) {
+                api.delete("/v1/operator/keyring").json(Map.of("Key", key)).send();
+            }
+        };
+    }
+
+    /** Makes the agent read its configuration again; returns when it has, and fails if it refuses it. */
+    public void reload() {
+        api.put("/v1/agent/reload").send();
+    }
+
+    /** Makes the agent leave the cluster, and end. A server takes some seconds for it. */
+    public void leave() {
+        api.put("/v1/agent/leave").send();
     }
 }

@@ -2,9 +2,14 @@ package io.nonet.client.nomad;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
+import io.nonet.client.ApiRequest;
+import io.nonet.client.GossipKeyring;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Member;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One agent, and the servers it sees. */
 public final class NomadAgent {
@@ -63,4 +68,49 @@ public final class NomadAgent {
     }
 
     private record Members(List<Member> members) {}
+
+    /** The keys of the gossip that this agent takes part in. */
+    public GossipKeyring keyring() {
+        return new GossipKeyring() {
+            @Override
+            public Set<String> keys() {
+                return api.get("/v1/agent/keyring/list")
+                        .send()
+                        .field("Keys")
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toUnmodifiableSet());
+            }
+
+            @Override
+            public void install(String key) {
+                api.put("/v1/agent/keyring/install").json(Map.of("Key", key)).send();
+            }
+
+            @Override
+            public void use(String key) {
+                api.put("/v1/agent/keyring/use").json(Map.of("Key", key)).send();
+            }
+
+            @Override
+            public void remove(String key) {
+                api.put("/v1/agent/keyring/remove").json(Map.of("Key", key)).send();
+            }
+        };
+    }
+
+    /** The number of a server's workers that schedule jobs. */
+    public int schedulers() {
+        return api.get("/v1/agent/schedulers/config")
+                .send()
+                .field("num_schedulers")
+                .asInt();
+    }
+
+    /** Tells a client which servers to use, by their addresses. Fails if it reaches none of them. */
+    public void setServers(List<String> addresses) {
+        ApiRequest request = api.put("/v1/agent/servers");
+        addresses.forEach(address -> request.query("address", address));
+        request.send();
+    }
 }

@@ -99,8 +99,7 @@ public final class MachineFiles {
     private static List<MachineFile> userFiles(Agent agent, List<ConfigurationFile> configuration) {
         List<MachineFile> files = new ArrayList<>();
         for (ConfigurationFile file : configuration) {
-            String name = file.name().replaceFirst("(?s).*[/\\\\]", "").replaceAll("[^A-Za-z0-9._-]", "-");
-            String path = "/etc/%s.d/user-%02d-%s".formatted(agent.label(), files.size() + 1, name);
+            String path = "/etc/%s.d/user-%02d-%s".formatted(agent.label(), files.size() + 1, file.plainName());
             files.add(new MachineFile(path, file.text(), NodeFiles.SECRET));
         }
         return files;

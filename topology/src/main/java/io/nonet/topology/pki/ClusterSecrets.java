@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * The certificates and keys of one cluster.
  *
- * @param caCertificatePem the CA certificate, PEM; its key is not kept
+ * @param caCertificatePem the CA certificate, PEM; {@link SecretsIssuer#authority} has its key
  * @param byNode certificate and key by node name, in the order of the nodes
  * @param operator certificate and key for commands and tests that talk to the cluster
  * @param consulGossipKey 32 random bytes, Base64

@@ -35,7 +35,7 @@ public record Identity(String certificatePem, String privateKeyPem) {
             return new Identity(
                     certificatePem,
                     parser.readObject() instanceof PEMKeyPair pair
-                            ? SecretsIssuer.pem(
+                            ? Authority.pem(
                                     "PRIVATE KEY", pair.getPrivateKeyInfo().getEncoded())
                             : keyPem);
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.nonet.scenarios;
+package io.nonet.scenarios.internal;
 
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -41,7 +42,7 @@ import java.util.stream.LongStream;
  * <p>In Consul they write keys, in Nomad parameterized jobs, which are registered without ever running. Each write is recorded on the
  * timeline: as failed only if it certainly did not happen, otherwise as unknown. Thread-safe.
  */
-final class WriteTraffic implements AutoCloseable {
+public final class WriteTraffic implements AutoCloseable {
     private static final String KEYS = "scenario/";
     private static final String JOBS = "scenario-";
 
@@ -59,18 +60,25 @@ final class WriteTraffic implements AutoCloseable {
     private final RepeatedWork writing;
 
     /** Writes a key; throws a {@link ClientException} if the write is not acknowledged. */
-    interface Writer {
+    public interface Writer {
         void write(String key, String value);
     }
 
     /** A writer that uses the agent on a node, and waits this long for each answer. */
-    static Writer writer(Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout) {
+    public static Writer writer(Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout) {
+        return writer(cluster, agent, node, callTimeout, () -> JobFile.shipped("parameterized")
+                .parse(cluster.nomad(node)));
+    }
+
+    /** The same, which for Nomad writes copies of this job. */
+    public static Writer writer(
+            Cluster cluster, Agent agent, NodeSpec node, Duration callTimeout, Supplier<JobSpec> original) {
         if (agent == Agent.CONSUL) {
             ConsulClient consul = cluster.consul(node).withCallTimeout(callTimeout);
             return (key, value) -> consul.kv().put(KEYS + key, value);
         }
         NomadClient nomad = cluster.nomad(node);
-        JobSpec job = JobFile.shipped("parameterized").parse(nomad);
+        JobSpec job = original.get();
         NomadClient withTimeout = nomad.withCallTimeout(callTimeout);
         return (key, value) -> withTimeout.jobs().run(job.with(json -> json.put("ID", JOBS + key)
                 .put("Name", value)));
@@ -82,7 +90,12 @@ final class WriteTraffic implements AutoCloseable {
      * @param writers by the name of the node that they write to
      * @param clients number of clients for each writer
      */
-    WriteTraffic(Map<String, Writer> writers, int clients, Timeline timeline) {
+    public WriteTraffic(Map<String, Writer> writers, int clients, Timeline timeline) {
+        this(writers, clients, PAUSE, timeline);
+    }
+
+    /** The same with another pause between an answer and the next write. */
+    public WriteTraffic(Map<String, Writer> writers, int clients, Duration pause, Timeline timeline) {
         this.timeline = timeline;
         List<Runnable> loops = new ArrayList<>();
         writers.forEach((target, writer) -> {
@@ -90,7 +103,7 @@ final class WriteTraffic implements AutoCloseable {
             Runnable loop = () -> write(target, writer, name + "-via-" + target + "-" + written.incrementAndGet());
             loops.addAll(Collections.nCopies(clients, loop));
         });
-        this.writing = RepeatedWork.start(PAUSE, loops);
+        this.writing = RepeatedWork.start(pause, loops);
     }
 
     private void write(String target, Writer writer, String key) {
@@ -128,38 +141,38 @@ final class WriteTraffic implements AutoCloseable {
         return refused || e.getCause() instanceof ConnectException ? Outcome.FAIL : Outcome.INFO;
     }
 
-    Map<String, String> acknowledged() {
+    public Map<String, String> acknowledged() {
         return Map.copyOf(acknowledged);
     }
 
     /** The number of writes that have ended, acknowledged or not. */
-    int attempts() {
+    public int attempts() {
         return attempts.get();
     }
 
-    long acknowledgedSince(long nanos) {
+    public long acknowledgedSince(long nanos) {
         return acknowledgedAt.stream().filter(at -> at > nanos).count();
     }
 
-    void awaitAcknowledged(long since, int count) {
+    public void awaitAcknowledged(long since, int count) {
         await(count + " acknowledged writes", SOON).untilAsserted(() -> assertThat(acknowledgedSince(since))
                 .as("acknowledged writes")
                 .isGreaterThanOrEqualTo(count));
     }
 
-    void awaitAttempts(int count) {
+    public void awaitAttempts(int count) {
         await(count + " attempted writes", SOON)
                 .untilAsserted(
                         () -> assertThat(attempts()).as("attempted writes").isGreaterThanOrEqualTo(count));
     }
 
     /** The longest time without an acknowledgement that ended after this moment of the timeline; zero if none did. */
-    Duration longestGapAfter(long nanos) {
+    public Duration longestGapAfter(long nanos) {
         return Duration.ofNanos(gapsAfter(nanos).max().orElse(0));
     }
 
     /** The total time without acknowledgements, not counting gaps up to the usual length. */
-    Duration gapsAfter(long nanos, Duration usual) {
+    public Duration gapsAfter(long nanos, Duration usual) {
         return Duration.ofNanos(
                 gapsAfter(nanos).filter(gap -> gap > usual.toNanos()).sum());
     }
@@ -185,12 +198,12 @@ final class WriteTraffic implements AutoCloseable {
      * Everything that any traffic has written to the cluster, by key. A majority of Consul's servers confirms it; Nomad's leader answers
      * from its own state, without asking the others whether it still leads.
      */
-    static Map<String, String> readAll(Cluster cluster, Agent agent) {
+    public static Map<String, String> readAll(Cluster cluster, Agent agent) {
         return agent == Agent.CONSUL ? keys(cluster.consul().with(Consistency.CONSISTENT)) : jobs(cluster.nomad());
     }
 
     /** The same as one server has it in its own state. */
-    static Map<String, String> readAllFrom(Cluster cluster, Agent agent, NodeSpec server) {
+    public static Map<String, String> readAllFrom(Cluster cluster, Agent agent, NodeSpec server) {
         return agent == Agent.CONSUL
                 ? keys(cluster.consul(server).with(Consistency.STALE))
                 : jobs(cluster.nomad(server).stale());

@@ -1,4 +1,4 @@
-package io.nonet.scenarios;
+package io.nonet.scenarios.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
-import io.nonet.scenarios.WriteTraffic.Writer;
+import io.nonet.scenarios.internal.WriteTraffic.Writer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

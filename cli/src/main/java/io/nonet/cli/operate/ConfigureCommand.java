@@ -1,0 +1,138 @@
+package io.nonet.cli.operate;
+
+import io.nonet.cli.command.InputFile;
+import io.nonet.cli.command.InterruptHandler;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Reconfiguration;
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.topology.TopologyException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "configure",
+        header = "Change the configuration of running agents.",
+        customSynopsis = "nonet configure [OPTIONS] NODE|ROLE... FILE",
+        description = {
+            "Gives agents a file in HCL or JSON, which they read after all others. It replaces an earlier file of the same name. Then it"
+                    + " reloads them one by one, and says which settings a reload does not take.",
+            "If an agent refuses the file, or does not start with it, all get their old configuration back."
+        },
+        footer = {
+            "  ./nonet configure consul-server limits.hcl",
+            "  ./nonet configure nomad-client-0 volumes.hcl --restart",
+            "  ./nonet configure nomad-client debug.hcl --agent consul"
+        })
+public final class ConfigureCommand extends OperatorCommand {
+    @Parameters(
+            arity = "2..*",
+            paramLabel = "NODE|ROLE... FILE",
+            hideParamSyntax = true,
+            description = "Names of nodes, or consul-server, nomad-server or nomad-client; and last the file.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(names = "--restart", description = "Restart the agents, the leader as the last server. Tasks keep running.")
+    private boolean restart;
+
+    @Option(
+            names = "--agent",
+            paramLabel = "AGENT",
+            description =
+                    "consul or nomad. Default: the one that accepts the file; if both do, that of the nodes' role, where that is safe.")
+    private @Nullable Agent agent;
+
+    private String text = "";
+
+    @Override
+    void checkArguments() {
+        text = InputFile.text(Path.of(fileName()));
+    }
+
+    private String fileName() {
+        return words.get(words.size() - 1);
+    }
+
+    @Override
+    void run(Cluster cluster, InterruptHandler handler) {
+        List<NodeSpec> nodes = nodes(cluster, words.subList(0, words.size() - 1));
+        Agent chosen = agent == null ? guess(cluster, nodes) : agent;
+        List<NodeSpec> without =
+                nodes.stream().filter(node -> !node.runs(chosen)).toList();
+        if (!without.isEmpty()) {
+            throw wrong("--agent: " + chosen.title() + " does not run on " + names(without));
+        }
+        Reconfiguration change = Reconfiguration.on(cluster, ConfigurationFile.of(chosen, fileName(), text));
+        String which = chosen.title() + " with " + fileName() + " on " + names(nodes) + ".";
+        if (restart) {
+            change.restart(nodes);
+            terminal.print("Restarted " + which);
+            return;
+        }
+        List<String> notTaken = change.reload(nodes);
+        terminal.print("Reloaded " + which);
+        if (!notTaken.isEmpty()) {
+            terminal.print("Not taken by a reload: " + String.join(", ", notTaken)
+                    + ". These count from an agent's next start: " + typedCommandLine() + " --restart");
+        }
+    }
+
+    /** Both agents refuse most keys that they do not know, so most files suit only one. */
+    private Agent guess(Cluster cluster, List<NodeSpec> nodes) {
+        List<Agent> running = Stream.of(Agent.values())
+                .filter(one -> nodes.stream().allMatch(node -> node.runs(one)))
+                .toList();
+        if (running.size() == 1) {
+            return running.get(0);
+        }
+        Map<Agent, String> refusals = new EnumMap<>(Agent.class);
+        running.forEach(one -> refusal(cluster, one, nodes.get(0)).ifPresent(why -> refusals.put(one, why)));
+        if (refusals.size() == 1) {
+            return refusals.containsKey(Agent.CONSUL) ? Agent.NOMAD : Agent.CONSUL;
+        }
+        List<Agent> byRole = words.subList(0, words.size() - 1).stream()
+                .flatMap(word -> role(word)
+                        .map(Stream::of)
+                        .orElseGet(() -> word.startsWith("leader:")
+                                ? Stream.of(word.endsWith("consul") ? Role.CONSUL_SERVER : Role.NOMAD_SERVER)
+                                : cluster.topology().node(word).roles().stream()))
+                .map(role -> role.runsNomad() ? Agent.NOMAD : Agent.CONSUL)
+                .distinct()
+                .toList();
+        if (!refusals.isEmpty()) {
+            throw new TopologyException(fileName(), "a file that an agent accepts", "none")
+                    .saying("neither agent accepts it, and nothing was changed."
+                            + refusals.entrySet().stream()
+                                    .map(one -> " " + one.getKey().title() + ": " + one.getValue() + ".")
+                                    .collect(Collectors.joining()));
+        }
+        // Nomad passes over unknown keys in some blocks, such as limits, so it also accepts some files that are meant
+        // for Consul.
+        boolean hasBlocks = text.strip().indexOf('{', 1) >= 0;
+        if (byRole.size() > 1 || (hasBlocks && byRole.contains(Agent.NOMAD))) {
+            throw wrong("both Consul and Nomad accept " + fileName() + "; choose one with --agent");
+        }
+        return byRole.get(0);
+    }
+
+    private Optional<String> refusal(Cluster cluster, Agent one, NodeSpec node) {
+        try {
+            return Reconfiguration.on(cluster, ConfigurationFile.of(one, fileName(), text))
+                    .refusal(node);
+        } catch (TopologyException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

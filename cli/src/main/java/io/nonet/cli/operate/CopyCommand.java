@@ -1,0 +1,73 @@
+package io.nonet.cli.operate;
+
+import io.nonet.cli.command.CliCommand.ClusterCommand;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NodeCopy;
+import io.nonet.observe.FileErrors;
+import io.nonet.topology.NodeSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "cp",
+        header = "Copy files to or from a node.",
+        description = {
+            "Copies a file or a folder of up to 2 GiB, as cp -r does. One of both paths is NODE:/PATH.",
+            "Copies on a node keep their modes, and belong to root. Only you can read copies from a node."
+        },
+        footer = {
+            "  ./nonet cp peers.json consul-0:/var/lib/consul/raft/",
+            "  ./nonet cp nomad-server-0:/var/lib/nomad/server/keystore .",
+            "  ./nonet cp consul-1:/var/log/nonet logs"
+        })
+public final class CopyCommand extends ClusterCommand {
+    /** A local path with a colon begins with a dot or a slash. */
+    private static final Pattern ON_NODE = Pattern.compile("(?s)([a-z0-9][a-z0-9-]*):(.*)");
+
+    @Parameters(index = "0", paramLabel = "FROM", description = "A path, or NODE:/PATH.")
+    private String from = "";
+
+    @Parameters(index = "1", paramLabel = "TO", description = "The same; an existing folder gets the copy inside it.")
+    private String to = "";
+
+    @Override
+    public Integer call() {
+        boolean uploads = ON_NODE.matcher(to).matches();
+        Matcher remote = ON_NODE.matcher(uploads ? to : from);
+        if (!remote.matches() || (uploads && ON_NODE.matcher(from).matches())) {
+            throw wrong("expected NODE:/PATH as exactly one of FROM and TO; write a local name with a colon as ./NAME");
+        }
+        if (!remote.group(2).startsWith("/")) {
+            throw wrong("expected an absolute path after " + remote.group(1) + ":, found '" + remote.group(2) + "'");
+        }
+        Cluster cluster = context.open(name());
+        NodeSpec node = cluster.topology().node(remote.group(1));
+        if (!cluster.machine(node).isUp()) {
+            throw new MachineException(node.name(), "its machine is down; see ./nonet status" + nameOption(name()));
+        }
+        NodeCopy copy = NodeCopy.on(cluster, node);
+        try {
+            if (uploads) {
+                copy.upload(Path.of(from), remote.group(2));
+            } else {
+                if (to.endsWith("/")) {
+                    Files.createDirectories(Path.of(to));
+                }
+                warn(copy.download(remote.group(2), Path.of(to)).stream()
+                        .map(left -> "left out " + left + ", which is neither a file nor a folder")
+                        .toList());
+            }
+        } catch (IOException e) {
+            throw new WrongFileException("Cannot copy " + from + " to " + to + ": " + FileErrors.reason(e), e);
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,99 @@
+package io.nonet.cli.operate;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.cli.command.CliCommand.ClusterCommand;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.InterruptHandler;
+import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.SoleUse;
+import io.nonet.observe.Observation.LogLine;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StepStage;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A command that changes a running cluster. It prints each step, and has the cluster to itself meanwhile. */
+abstract class OperatorCommand extends ClusterCommand {
+    @Override
+    public final Integer call() {
+        checkArguments();
+        Cluster cluster = context.openUnexpired(name());
+        cluster.timeline().addListener(seen -> {
+            if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
+                terminal.say("  " + line.text());
+            } else if (seen.observation() instanceof Step step && step.isWarning()) {
+                warn(List.of(step.description()));
+            } else if (seen.observation() instanceof Step step && step.stage() == StepStage.STARTED) {
+                terminal.say("nonet: " + step.description());
+            }
+        });
+        SoleUse use = SoleUse.begin(cluster.directory());
+        try (InterruptHandler handler = new InterruptHandler(this::interrupted)) {
+            run(cluster, handler);
+        } finally {
+            use.close();
+        }
+        return ExitCode.OK;
+    }
+
+    /** Refuses what is wrong whatever the cluster is like. */
+    void checkArguments() {}
+
+    /** @param handler its steps are finished even after Ctrl-C */
+    abstract void run(Cluster cluster, InterruptHandler handler);
+
+    private void interrupted(InterruptHandler handler) {
+        terminal.say("nonet: interrupted; a machine that is being changed is finished first");
+        handler.awaitStep();
+        terminal.say("  To do the rest: " + typedCommandLine());
+    }
+
+    /** The nodes that these words mean: names, roles, {@code leader:consul} or {@code leader:nomad}. */
+    final List<NodeSpec> nodes(Cluster cluster, List<String> words) {
+        return words.stream()
+                .flatMap(word -> role(word)
+                        .map(role -> requireSome(word, cluster.topology().nodes(role)).stream())
+                        .orElseGet(() -> Stream.of(faulty(cluster).node(word))))
+                .distinct()
+                .toList();
+    }
+
+    private List<NodeSpec> requireSome(String role, List<NodeSpec> nodes) {
+        if (nodes.isEmpty()) {
+            throw wrong("cluster " + name() + " has no " + role);
+        }
+        return nodes;
+    }
+
+    static Optional<Role> role(String word) {
+        return Stream.of(Role.values())
+                .filter(role -> role.label().equals(word))
+                .findFirst();
+    }
+
+    static String names(List<NodeSpec> nodes) {
+        return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+    }
+
+    /** Does not wait if something else keeps the cluster from being ready, and says so. */
+    final void awaitReady(Cluster cluster) {
+        List<NodeSpec> off = cluster.topology().nodes().stream()
+                .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())
+                .toList();
+        if (off.isEmpty()) {
+            faulty(cluster).awaitReady();
+        } else {
+            terminal.say("Off: " + names(off) + ". Not waiting until the cluster is ready.");
+        }
+    }
+
+    private FaultyCluster faulty(Cluster cluster) {
+        return new FaultyCluster(context, cluster, Chaos.on(cluster));
+    }
+}

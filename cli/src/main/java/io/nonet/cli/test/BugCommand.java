@@ -1,0 +1,114 @@
+package io.nonet.cli.test;
+
+import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.Table;
+import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
+import io.nonet.cluster.Keep;
+import io.nonet.cluster.VersionCheck;
+import io.nonet.junit.ScenarioDescription;
+import io.nonet.scenarios.bugs.Bug;
+import io.nonet.scenarios.bugs.Bugs;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "bug",
+        header = "Show real bugs of Nomad on a real cluster.",
+        description = {
+            "Without arguments it lists them. Each has the number of its public report, and runs on a new cluster.",
+            "Exit codes: 1 a bug has shown, 0 none has, 2 inconclusive, 3 unsupported environment."
+        },
+        footer = {
+            "  ./nonet bug",
+            "  ./nonet bug nomad-10727                  on a version that has it",
+            "  ./nonet bug nomad-10727 --nomad 1.6.3    on one that does not",
+            "  ./nonet bug --all --nomad 1.5.6          which of them does my version have?"
+        })
+public final class BugCommand extends CliCommand {
+    @Parameters(arity = "0..*", paramLabel = "NAME", description = "Such as nomad-10727.")
+    private List<String> names = new ArrayList<>();
+
+    @Option(names = "--all", description = "Run all of them.")
+    private boolean all;
+
+    @Option(names = "--nomad", paramLabel = "VERSION", description = "Default: a version that has the bug.")
+    private @Nullable String nomad;
+
+    @Option(names = "--repeat", paramLabel = "N", description = "Run each N times. Default: 1.")
+    private int repeat = 1;
+
+    @Override
+    public Integer call() {
+        Map<String, Bug> bugs = new TreeMap<>(Bugs.byName());
+        if (names.isEmpty() && !all) {
+            if (nomad != null || isGiven("--repeat")) {
+                throw wrong("expected the name of a bug, or --all");
+            }
+            Table table = new Table("NAME", "SEEN IN", "NOT IN", "WHAT");
+            bugs.forEach((name, bug) ->
+                    table.row(name, bug.seenIn(), bug.goneIn().isEmpty() ? "–" : bug.goneIn(), bug.summary()));
+            terminal.print(table.toString());
+            return ExitCode.OK;
+        }
+        if (repeat < 1) {
+            throw wrong("--repeat: expected at least 1, found " + repeat);
+        }
+        names.stream().filter(name -> !bugs.containsKey(name)).findFirst().ifPresent(name -> {
+            throw wrong("there is no bug '" + name + "'; these are known: " + String.join(", ", bugs.keySet()));
+        });
+        bugs.keySet().removeIf(name -> !all && !names.contains(name));
+        Map<String, Topology> topologies = new TreeMap<>();
+        bugs.forEach((name, bug) -> topologies.put(
+                name, Topology.nineNodes().withVersion(Agent.NOMAD, nomad == null ? bug.seenIn() : nomad)));
+        topologies.values().stream().distinct().forEach(topology -> {
+            VersionCheck.requireUsable(topology);
+            warn(Release.warnings(topology));
+            context.buildNonDefaultImages(topology);
+        });
+        new ScenarioSettings().apply(context.workingDirectory(), Optional.empty(), Map.of(), Keep.ON_FAILURE);
+        return run(topologies);
+    }
+
+    private int run(Map<String, Topology> topologies) {
+        Table table = new Table("NAME", "NOMAD", "RESULT");
+        List<ScenarioOutcomes> outcomes = new ArrayList<>();
+        topologies.forEach((name, topology) -> {
+            String version = topology.versionsOf(Agent.NOMAD);
+            System.setProperty("nonet.repeat", "./nonet bug " + name + " --nomad " + version);
+            var test = new ScenarioDescription(Bugs.tests(), name, name, Duration.ZERO, topology, true, false);
+            ScenarioOutcomes own = new ScenarioRunner(
+                            context,
+                            List.of(test),
+                            repeat,
+                            Optional.empty(),
+                            Map.of(name, topology),
+                            Map.of(name, name))
+                    .execute();
+            outcomes.add(own);
+            long shown = own.count(ExitCode.FAILED);
+            long unknown = repeat - shown - own.count(ExitCode.OK);
+            table.row(
+                    name,
+                    version,
+                    "shown in " + shown + " of " + repeat + (unknown == 0 ? "" : "; " + unknown + " inconclusive"));
+        });
+        terminal.print(table.toString());
+        ScenarioOutcomes together = new ScenarioOutcomes(
+                outcomes.stream().flatMap(own -> own.tests().stream()).toList());
+        ScenarioRunner.report(context, "nonet bug", together.folders())
+                .ifPresent(page -> terminal.print("report: " + page));
+        return together.exitCode();
+    }
+}

@@ -1,0 +1,171 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.command.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of an operator, as a user types them. The drills test the procedures under load. */
+class OperationsIT {
+    private static final String SECRET = "a-value-of-the-snapshot";
+
+    private final String name = "operated-" + UUID.randomUUID().toString().substring(0, 8);
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void down() throws Exception {
+        ok("down");
+    }
+
+    @Test
+    void configuresCopiesAndRefusesWithoutAChange() throws Exception {
+        up("");
+        Files.writeString(
+                folder.resolve("rack.hcl"), "\uFEFFlog_level = \"debug\"\r\nclient { meta { rack = \"r7\" } }\r\n");
+        assertThat(ok("configure nomad-client rack.hcl"))
+                .contains("client.meta")
+                .doesNotContain("log_level");
+        assertThat(on("nomad-client-0", "nomad node status -self -verbose")).doesNotContain("r7");
+        ok("configure nomad-client rack.hcl --restart");
+
+        Files.writeString(folder.resolve("rack.hcl"), "client { host_volume \"x\" { path = \"/nowhere\" } }");
+        assertThat(nonet(ExitCode.USAGE, "configure nomad-client-0 rack.hcl --restart"))
+                .contains("/nowhere");
+        Files.writeString(folder.resolve("level.hcl"), "log_level = \"verbose\"");
+        nonet(ExitCode.USAGE, "configure nomad-server level.hcl --agent nomad");
+        Files.writeString(folder.resolve("rack.hcl"), "nonsense = 1");
+        assertThat(nonet(ExitCode.USAGE, "configure consul-server rack.hcl")).contains("nonsense");
+        assertThat(on("nomad-client-0", "cat /etc/nomad.d/user-*; nomad node status -self -verbose"))
+                .containsPattern("rack += r7")
+                .doesNotContain("nowhere");
+
+        byte[] bytes = new byte[9 << 20];
+        new Random(1).nextBytes(bytes);
+        Files.write(Files.createDirectories(folder.resolve("up/deep")).resolve("a 'b' $c"), bytes);
+        ok("cp up consul-0:/root/");
+        ok("cp consul-0:/root/up back");
+        assertThat(folder.resolve("back/deep/a 'b' $c")).hasBinaryContent(bytes);
+        nonet(ExitCode.USAGE, "cp consul-0:/nowhere .");
+
+        nonet(ExitCode.USAGE, "node remove consul-0");
+        nonet(ExitCode.USAGE, "node replace nomad-server-0");
+        Files.delete(folder.resolve(".nonet/" + name + "/authority.pem"));
+        assertThat(nonet(ExitCode.UNUSABLE, "rotate certificates")).contains("rotate ca");
+        ok("rotate ca");
+        ok("rotate certificates consul-0");
+        ok("status");
+    }
+
+    @Test
+    void linksTokensKeysAndFaultsFollowTheNodes() throws Exception {
+        up(" --acl");
+        ok("rotate gossip");
+        ok("node add nomad-client");
+        ok("partition nomad-client-0 / nomad-client-1");
+        String id = on("nomad-client-1", "cat /var/lib/nomad/client/client-id");
+        ok("node replace nomad-client-1 --new-address --keep-data");
+        assertThat(on("nomad-client-1", "cat /var/lib/nomad/client/client-id")).isEqualTo(id);
+        assertThat(on(
+                        "nomad-client-0",
+                        "curl -sk -m 2 https://$(getent hosts nomad-client-1 | cut -d' ' -f1):4646 || echo $?"))
+                .as("curl's code for a time-out")
+                .isEqualTo("28\n");
+
+        ok("kill nomad-client-0 machine");
+        ok("node remove nomad-client-0");
+        assertThat(folder.resolve(".nonet/" + name + "/faults.json")).content().doesNotContain("nomad-client-0");
+        ok("node wipe nomad-client-1");
+        assertThat(on("nomad-client-1", "cat /var/lib/nomad/client/client-id")).isNotEqualTo(id);
+        ok("partition --isolate nomad-client-1 --for 1s");
+        assertThat(ok("status")).contains("nomad-client-1").doesNotContain("nomad-client-0");
+    }
+
+    @Test
+    void aSnapshotOfAnotherClusterStartsNoJob() throws Exception {
+        up(" --acl");
+        on("nomad-server-0", """
+                nomad var put shop/db password=%s
+                nomad job run - <<'END'
+                job "mark" {
+                  task "mark" {
+                    driver = "raw_exec"
+                    config {
+                      command = "sh"
+                      args    = ["-c", "touch /tmp/started; exec sleep 999"]
+                    }
+                  }
+                  update { min_healthy_time = "1s" }
+                }
+                END
+                """.formatted(SECRET));
+        on("consul-0", "consul kv put shop/db " + SECRET);
+        ok("snapshot save saved");
+        nonet(ExitCode.USAGE, "snapshot save saved");
+        ok("down");
+        up(" --acl");
+
+        byte[] whole = Files.readAllBytes(folder.resolve("saved/nomad.snap"));
+        Files.write(folder.resolve("cut.snap"), Arrays.copyOf(whole, whole.length - 20));
+        nonet(ExitCode.USAGE, "snapshot restore saved/consul.snap cut.snap");
+        assertThat(on("consul-0", "consul kv get -keys shop/")).isEmpty();
+
+        assertThat(ok("snapshot restore saved")).doesNotContain(SECRET);
+        assertThat(on("consul-0", "consul kv get shop/db")).contains(SECRET);
+        assertThat(on("nomad-server-0", "nomad var get -item password shop/db; nomad job status -short mark"))
+                .contains(SECRET, "(stopped)");
+        assertThat(on("nomad-client-0", "ls /tmp /var/tmp /var/lib/nomad/alloc"))
+                .doesNotContain("started");
+
+        ok("snapshot restore saved/nomad.snap --start-jobs");
+        on("nomad-client-0", "timeout 60 sh -c 'until [ -e /tmp/started ]; do sleep 0.2; done'");
+    }
+
+    private void up(String options) throws Exception {
+        Files.writeString(folder.resolve("small.yaml"), """
+                consul-servers: 1
+                nomad-servers: 1
+                nomad-clients: 1
+                drivers: [raw_exec]
+                """);
+        ok("up --config small.yaml" + options);
+    }
+
+    private String on(String node, String script) throws Exception {
+        return run(ExitCode.OK, List.of("exec", "--name", name, node, "--", "sh", "-ec", script));
+    }
+
+    private String ok(String line) throws Exception {
+        return nonet(ExitCode.OK, line);
+    }
+
+    private String nonet(int exitCode, String line) throws Exception {
+        List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+        words.addAll(List.of("--name", name));
+        return run(exitCode, words);
+    }
+
+    /** Returns all that it printed. */
+    private String run(int exitCode, List<String> words) throws Exception {
+        TestingCommand command = TestingCommand.start(folder, words.toArray(String[]::new));
+        try {
+            command.process().waitFor(10, TimeUnit.MINUTES);
+        } finally {
+            command.end();
+        }
+        String printed = Files.readString(command.output()) + command.said();
+        assertThat(command.exitCode()).as("%s: %s", words, printed).isEqualTo(exitCode);
+        return printed;
+    }
+}

@@ -1,0 +1,42 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.command.ExitCode;
+import io.nonet.scenarios.bugs.Bugs;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each row of the track record holds. */
+class TrackRecordIT {
+    @TempDir
+    private Path folder;
+
+    static Stream<String> names() {
+        return Bugs.byName().keySet().stream().sorted();
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void showsOnOneVersionAndNotOnTheOther(String name) throws Exception {
+        requireExitCode(ExitCode.FAILED, "bug", name);
+        String fixed = Bugs.byName().get(name).goneIn();
+        if (!fixed.isEmpty()) {
+            requireExitCode(ExitCode.OK, "bug", name, "--nomad", fixed);
+        }
+    }
+
+    private void requireExitCode(int expected, String... words) throws Exception {
+        TestingCommand command = TestingCommand.start(folder, words);
+        try {
+            command.process().waitFor(10, TimeUnit.MINUTES);
+        } finally {
+            command.end();
+        }
+        assertThat(command.exitCode()).as(command.said()).isEqualTo(expected);
+    }
+}

@@ -1,0 +1,233 @@
+package io.nonet.cluster;
+
+import io.nonet.client.ApiException;
+import io.nonet.client.HttpApi;
+import io.nonet.client.MutualTls;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import io.nonet.topology.Role;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.pki.Authority;
+import io.nonet.topology.pki.Identity;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Gives nodes new certificates, or the cluster a new authority. Machines that are off get their files, too. Each method is safe to repeat
+ * after an interrupt.
+ */
+public final class CertificateRotation {
+    private final Cluster cluster;
+    private final Procedure procedure;
+
+    /** How Nomad gets a new certificate. */
+    public enum Nomad {
+        RESTART,
+        /** By SIGHUP. It then goes on showing Consul the old certificate (hashicorp/nomad#17297). */
+        RELOAD
+    }
+
+    private CertificateRotation(Cluster cluster) {
+        this.cluster = cluster;
+        this.procedure = new Procedure(cluster);
+    }
+
+    public static CertificateRotation on(Cluster cluster) {
+        return new CertificateRotation(cluster);
+    }
+
+    /**
+     * Gives nodes new keys and certificates of the cluster's authority, one by one, and checks that their agents show these.
+     *
+     * @param lifetime counts from each node's turn; empty for as long as the authority lasts
+     * @throws EnvironmentUnusableException if the authority's key was not kept
+     * @throws TopologyException if the lifetime is under a second, or beyond the authority's
+     */
+    public void renew(List<NodeSpec> nodes, Optional<Duration> lifetime, Nomad how) {
+        Authority authority = authority(cluster);
+        requireNoneFrozen(nodes);
+        lifetime.filter(time -> time.compareTo(rest(authority)) > 0).ifPresent(time -> {
+            throw new TopologyException("lifetime", "at most the authority's", time.toString())
+                    .saying(
+                            "the authority expires at " + authority.expires()
+                                    + ", and all its certificates with it. Choose a shorter time, or make a new one with nonet rotate ca.");
+        });
+        // A certificate that is meant to expire may do so before the cluster is ready.
+        Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : procedure.recovery();
+        List<NodeSpec> inOrder = new ArrayList<>(cluster.nomadSystem().inRollingOrder(nodes));
+        nodes.stream().filter(node -> !inOrder.contains(node)).forEach(inOrder::add);
+        for (NodeSpec node : inOrder) {
+            give(node, authority, lifetime.orElse(rest(authority)), how);
+            if (node.is(Role.NOMAD_SERVER)) {
+                recover.run();
+            }
+        }
+        // Last, since a Nomad agent trusts a new authority for Vault only from its restart on.
+        cluster.topology().vaultNode().filter(nodes::contains).ifPresent(node -> restartIfRunning(node, "vault"));
+        recover.run();
+    }
+
+    /**
+     * Replaces the authority without an outage: {@link #trust}, {@link #signBy}, {@link #trustOnly}. Needs no key of the old one.
+     *
+     * @param lifetime of the new authority and of all certificates
+     */
+    public void replaceAuthority(Duration lifetime) {
+        Authority next = new Authority(cluster.topology(), now(), lifetime);
+        trust(next);
+        signBy(next);
+        trustOnly(next);
+    }
+
+    /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */
+    public void trust(Authority next) {
+        requireNoneFrozen(cluster.topology().nodes());
+        Access access = cluster.directory().read();
+        String both = access.caCertificatePem() + next.certificatePem();
+        cluster.recordAccess(new Access(both, access.operator()));
+        MutualTls ofNext = MutualTls.client(next.issueToOperator(cluster.topology(), now(), rest(next)), both);
+        giveAuthorities("add the new authority to ", both, "accepts the new authority", url -> answers(url, ofNext));
+    }
+
+    /** Gives all nodes and the operator certificates of an authority, and keeps its key for later ones. */
+    public void signBy(Authority next) {
+        cluster.directory().writeAuthority(next);
+        renew(cluster.topology().nodes(), Optional.empty(), Nomad.RESTART);
+        cluster.recordAccess(new Access(
+                cluster.directory().read().caCertificatePem(),
+                next.issueToOperator(cluster.topology(), now(), rest(next))));
+    }
+
+    /** Lets all nodes and the operator trust no other authority. */
+    public void trustOnly(Authority next) {
+        Access access =
+                new Access(next.certificatePem(), cluster.directory().read().operator());
+        MutualTls only = MutualTls.client(access.operator(), access.caCertificatePem());
+        giveAuthorities("remove the old authority from ", next.certificatePem(), "answers", url -> answers(url, only));
+        cluster.recordAccess(access);
+    }
+
+    /** @throws EnvironmentUnusableException if its key was not kept */
+    static Authority authority(Cluster cluster) {
+        return cluster.directory()
+                .readAuthority()
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        "Cluster " + cluster.name()
+                                + " has no key of its certificate authority: the Nonet that launched it kept none.",
+                        "Give it a new authority with nonet rotate ca --name " + cluster.name()
+                                + ", or launch it again."));
+    }
+
+    private void giveAuthorities(String verb, String pem, String what, Predicate<URI> works) {
+        Runnable recover = procedure.recovery();
+        for (NodeSpec node : cluster.topology().nodes()) {
+            cluster.shell(node).asCommand(verb + NodeFiles.CA_FILE, () -> cluster.machine(node)
+                    .write(List.of(new MachineFile(NodeFiles.CA_FILE, pem, NodeFiles.PUBLIC))));
+            for (AgentSystem system : running(node)) {
+                hangUp(node, system);
+                procedure.require(
+                        system.agent().title() + " on " + node.name() + " " + what, () -> works.test(system.url(node)));
+            }
+            restartIfRunning(node, "plain-api");
+            if (node.is(Role.NOMAD_SERVER)) {
+                // A server that reloads its certificates closes its connections to the others.
+                recover.run();
+            }
+        }
+        recover.run();
+    }
+
+    private static boolean answers(URI agent, MutualTls tls) {
+        try {
+            HttpApi.at(agent, tls).get("/v1/agent/members").send();
+        } catch (ApiException e) {
+            // A refusal comes over TLS, too.
+        }
+        return true;
+    }
+
+    private void give(NodeSpec node, Authority authority, Duration lifetime, Nomad how) {
+        Machine machine = cluster.machine(node);
+        Identity identity = authority.issue(cluster.topology(), node, machine.address(), now(), lifetime);
+        cluster.shell(node)
+                .asCommand(
+                        "write " + NodeFiles.CERTIFICATE_FILE + " and " + NodeFiles.KEY_FILE,
+                        () -> machine.write(List.of(
+                                new MachineFile(
+                                        NodeFiles.CERTIFICATE_FILE, identity.certificatePem(), NodeFiles.PUBLIC),
+                                new MachineFile(NodeFiles.KEY_FILE, identity.privateKeyPem(), NodeFiles.SECRET))));
+        // Nomad first: for its calls to Consul it trusts a new authority only from its restart on.
+        List<AgentSystem> systems = new ArrayList<>(running(node));
+        Collections.reverse(systems);
+        for (AgentSystem system : systems) {
+            if (system.agent() == Agent.NOMAD && how == Nomad.RESTART) {
+                // Not AgentSystem.restart, which would wait in vain if the certificate has expired by then.
+                cluster.shell(node).asCommand("sv restart /etc/service/nomad", () -> machine.services()
+                        .restart(Service.NOMAD));
+            } else {
+                hangUp(node, system);
+            }
+            Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_HTTPS : Port.NOMAD_HTTPS;
+            String show = "curl -sk -m 5 -o /dev/null -w '%%{certs}' --cert %s --key %s https://127.0.0.1:%d/"
+                    .formatted(NodeFiles.CERTIFICATE_FILE, NodeFiles.KEY_FILE, port.number());
+            procedure.require(
+                    system.agent().title() + " on " + node.name() + " shows its new certificate",
+                    () -> cluster.shell(node)
+                            .exec(show)
+                            .stdout()
+                            .contains(identity.certificatePem().strip()));
+        }
+        restartIfRunning(node, "plain-api");
+    }
+
+    /** One that is down reads its files when it starts, but one that resumes does not. */
+    private void requireNoneFrozen(List<NodeSpec> nodes) {
+        Parallel.forEach(nodes, node -> running(node).stream()
+                .filter(system -> cluster.machine(node).services().isPaused(system.service()))
+                .forEach(system -> {
+                    throw new EnvironmentUnusableException(
+                            system.agent().title() + " on " + node.name()
+                                    + " is frozen, and would keep its old certificates.",
+                            "Resume it first: nonet heal --name " + cluster.name() + ".");
+                }));
+    }
+
+    /** A signal works even if the agent's certificate has expired, unlike a call. */
+    private void hangUp(NodeSpec node, AgentSystem system) {
+        cluster.shell(node).run("sv hup /etc/service/" + system.agent().label());
+    }
+
+    private List<AgentSystem> running(NodeSpec node) {
+        Machine machine = cluster.machine(node);
+        return cluster.systems().stream()
+                .filter(system -> node.runs(system.agent())
+                        && machine.isUp()
+                        && machine.services().isRunning(system.service()))
+                .toList();
+    }
+
+    private void restartIfRunning(NodeSpec node, String service) {
+        if (Components.services(cluster.topology(), node).contains(service)
+                && cluster.machine(node).isUp()) {
+            cluster.shell(node).run("sv -w 30 try-restart /etc/service/" + service);
+        }
+    }
+
+    private Duration rest(Authority authority) {
+        return Duration.between(now(), authority.expires());
+    }
+
+    private Instant now() {
+        return cluster.timeline().instant();
+    }
+}

@@ -1,0 +1,285 @@
+package io.nonet.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.ApiException;
+import io.nonet.client.Json;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.JobStub;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.Snapshots.ForeignJobs;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.topology.internal.NodeFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What Nomad needs around the restore of a snapshot: its keys, its token, its clients, and that no job of another cluster starts. */
+final class NomadRestore {
+    static final String KEYSTORE = "/var/lib/nomad/server/" + Snapshots.KEYSTORE;
+
+    private static final String KEY = ".nks.json";
+    /** Not a call to the agent, whose effect would end if a server restarts. */
+    private static final String NO_SCHEDULERS = "/etc/nomad.d/zz-restoring.json";
+
+    private static final Pattern RESET_INDEX = Pattern.compile("reset index: (\\d+)");
+
+    private final Cluster cluster;
+    private final Procedure procedure;
+    private final AgentSystem nomad;
+    /** The content of the user's keys, by their files' names. */
+    private final Map<String, String> keys = new HashMap<>();
+    /** Of the cluster's clients and servers, as far as these are up. */
+    private final Set<String> nodeIds = new HashSet<>();
+
+    private final Set<String> keyIds = new HashSet<>();
+
+    /** @throws io.nonet.topology.TopologyException if the keystore has no keys, or one is damaged */
+    NomadRestore(Cluster cluster, Optional<Path> keystore) {
+        this.cluster = cluster;
+        this.procedure = new Procedure(cluster);
+        this.nomad = cluster.nomadSystem();
+        keystore.ifPresent(this::readKeys);
+        Set<String> files = new HashSet<>(keys.keySet());
+        for (NodeSpec node : nomad.agents()) {
+            if (cluster.findMachine(node).filter(Machine::isUp).isPresent()) {
+                cluster.shell(node)
+                        .exec("cd /var/lib/nomad && grep -hs . client/client-id server/node-id")
+                        .stdout()
+                        .lines()
+                        .forEach(nodeIds::add);
+                files.addAll(keys(cluster, node));
+            }
+        }
+        files.forEach(name -> keyIds.add(name.substring(0, name.indexOf('.'))));
+    }
+
+    private void readKeys(Path folder) {
+        Path reading = folder;
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(KEY)).toList()) {
+                reading = file;
+                String name = String.valueOf(file.getFileName());
+                String text = Files.readString(file);
+                JsonNode key = Json.parse(text, JsonNode.class);
+                // A server does not start with a key that it cannot read.
+                String id = key == null ? "" : key.at("/Meta/KeyID").asText();
+                if (id.isEmpty() || !name.matches(Pattern.quote(id) + "[\\w.-]+") || !id.matches("[\\w-]+")) {
+                    throw new IOException();
+                }
+                keys.put(name, text);
+            }
+        } catch (IOException e) {
+            throw SnapshotFile.wrong(
+                    reading, "it is missing, or is not as a Nomad server wrote it. Copy " + KEYSTORE + " of a server.");
+        }
+        if (keys.isEmpty()) {
+            throw SnapshotFile.wrong(folder, "it has no file *" + KEY + ". Copy " + KEYSTORE + " of a server.");
+        }
+    }
+
+    /** The names of the files in a node's keystore. */
+    static List<String> keys(Cluster cluster, NodeSpec node) {
+        return cluster.shell(node)
+                .exec("ls " + KEYSTORE)
+                .stdout()
+                .lines()
+                .filter(name -> name.endsWith(KEY))
+                .toList();
+    }
+
+    Set<String> nodeIds() {
+        return Set.copyOf(nodeIds);
+    }
+
+    /** What to look for in a snapshot. */
+    Set<String> ids() {
+        return Stream.of(nodeIds, keyIds, cluster.directory().readSavedIds())
+                .flatMap(Collection::stream)
+                .collect(Collectors.toSet());
+    }
+
+    /** One that came back later would have no keys, and would schedule. */
+    void requireAllServers() {
+        for (NodeSpec server : nomad.servers()) {
+            if (!nomad.answers(server)) {
+                throw new EnvironmentUnusableException(
+                        "Nomad on " + server.name() + " does not answer, and a restore needs all servers.",
+                        "Heal the cluster, or remove or replace that node.");
+            }
+        }
+    }
+
+    /** @param restore the agent's own command */
+    void run(SnapshotFile snapshot, Runnable restore, ForeignJobs jobs) {
+        boolean isForeign = Collections.disjoint(snapshot.mentioned(), nodeIds)
+                && Collections.disjoint(
+                        snapshot.mentioned(), cluster.directory().readSavedIds());
+        boolean stopsJobs = isForeign && jobs == ForeignJobs.STOPPED;
+        giveKeys();
+        Set<String> running = running(cluster.nomad(procedure.leader(nomad))).keySet();
+        if (stopsJobs) {
+            stopSchedulers();
+        }
+        try {
+            restore.run();
+            if (cluster.topology().acl()) {
+                procedure.retry("create the operator's token in Nomad again", this::restoreToken);
+            }
+            NomadClient client = cluster.nomad(procedure.leader(nomad));
+            if (stopsJobs) {
+                stopJobs(client);
+            }
+            purgeOtherClients(client);
+            // A client never starts an allocation again that has run and ended, although the snapshot calls it running.
+            procedure.retry("replace the allocations that have ended since the snapshot", () -> running(client)
+                    .forEach((id, node) -> {
+                        if (!running.contains(id) && nodeIds.contains(node)) {
+                            client.allocations().stop(id);
+                        }
+                    }));
+        } catch (RuntimeException e) {
+            // Even a command that failed may have restored it.
+            if (stopsJobs) {
+                procedure.warn(
+                        "Nomad's schedulers stay off, so that no job of the snapshot starts. Restore it again, or remove "
+                                + NO_SCHEDULERS + " on each server and restart it.");
+            }
+            throw e;
+        }
+        startSchedulers();
+        // A client ignores allocations that are older than those it knows, until it restarts.
+        for (NodeSpec node : nomad.inRollingOrder(cluster.topology().nomadClients())) {
+            if (nomad.answers(node)) {
+                nomad.restart(node);
+            }
+        }
+        if (Collections.disjoint(snapshot.mentioned(), keyIds) && !keyIds.isEmpty()) {
+            procedure.warn(
+                    "The servers have none of the keys of Nomad's snapshot. So they cannot read its variables, and may place no"
+                            + " allocation. Restore it again with a copy of " + KEYSTORE
+                            + " of one of its servers, or give the variables up: nomad operator root keyring rotate.");
+        }
+    }
+
+    /** The ids of the allocations that run and should, each with that of its client. */
+    private static Map<String, String> running(NomadClient client) {
+        return client.inNamespace("*").allocations().list().stream()
+                .filter(one -> one.isRunning() && one.desiredStatus().equals("run"))
+                .collect(Collectors.toMap(Allocation::id, Allocation::nodeId));
+    }
+
+    private void stopSchedulers() {
+        for (NodeSpec server : nomad.servers()) {
+            cluster.shell(server)
+                    .run("echo '{\"server\": {\"num_schedulers\": 0}}' >" + NO_SCHEDULERS
+                            + " && sv hup /etc/service/nomad");
+            procedure.require(
+                    server.name() + " schedules nothing",
+                    () -> cluster.nomad(server).agent().schedulers() == 0);
+        }
+    }
+
+    /** Also after an earlier restore that was interrupted. */
+    private void startSchedulers() {
+        for (NodeSpec server : nomad.servers()) {
+            if (cluster.shell(server).exec("test -e " + NO_SCHEDULERS).succeeded()) {
+                cluster.shell(server).run("rm " + NO_SCHEDULERS + " && sv hup /etc/service/nomad");
+            }
+        }
+    }
+
+    /** They count as ready for five minutes, and would get allocations. The ids of machines that are off are not known. */
+    private void purgeOtherClients(NomadClient client) {
+        List<String> off = cluster.machinesOff().stream()
+                .map(machine -> machine.node().name())
+                .toList();
+        procedure.retry(
+                "purge the clients that this cluster does not have",
+                () -> Parallel.forEach(
+                        Snapshots.PARALLEL,
+                        client.nodes().list().stream()
+                                .filter(node -> !nodeIds.contains(node.id()) && !off.contains(node.name()))
+                                .toList(),
+                        node -> client.nodes().purge(node.id())));
+    }
+
+    /** A server reads its keystore only when it starts. */
+    private void giveKeys() {
+        for (NodeSpec server : nomad.inRollingOrder(nomad.servers())) {
+            List<String> present = keys(cluster, server);
+            List<MachineFile> missing = keys.entrySet().stream()
+                    .filter(key -> !present.contains(key.getKey()))
+                    .map(key -> new MachineFile(KEYSTORE + "/" + key.getKey(), key.getValue(), NodeFiles.SECRET))
+                    .toList();
+            if (missing.isEmpty()) {
+                continue;
+            }
+            NodeShell shell = cluster.shell(server);
+            shell.asCommand("copy the saved keys into " + KEYSTORE, () -> cluster.machine(server)
+                    .write(missing));
+            try {
+                nomad.restart(server);
+            } catch (NotReadyException e) {
+                missing.forEach(key -> shell.unrecorded("rm " + key.path()));
+                nomad.restart(server);
+                throw e;
+            }
+        }
+    }
+
+    /** A snapshot with ACLs has its own first token. Nomad makes another only for whoever can write to its leader's disk. */
+    private void restoreToken() {
+        NodeSpec leader = nomad.majorityLeader();
+        try {
+            cluster.nomad(leader).acl().self();
+        } catch (ApiException unknown) {
+            try {
+                cluster.nomad(leader)
+                        .withToken("")
+                        .acl()
+                        .bootstrap(cluster.operatorToken(Agent.NOMAD).orElseThrow());
+            } catch (ApiException e) {
+                Matcher index = RESET_INDEX.matcher(e.body());
+                if (index.find()) {
+                    cluster.shell(leader).run("echo " + index.group(1) + " >/var/lib/nomad/server/acl-bootstrap-reset");
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** A periodic job may launch another until it is stopped itself. */
+    private void stopJobs(NomadClient client) {
+        Set<List<String>> stopped = ConcurrentHashMap.newKeySet();
+        procedure.await("all jobs of the snapshot are stopped", () -> {
+            List<JobStub> running = client.inNamespace("*").jobs().list().stream()
+                    .filter(job -> !job.stop())
+                    .toList();
+            Parallel.forEach(Snapshots.PARALLEL, running, job -> {
+                client.inNamespace(job.namespace()).jobs().stop(job.id(), false);
+                stopped.add(List.of(job.namespace(), job.id()));
+            });
+            return running.isEmpty();
+        });
+        if (!stopped.isEmpty()) {
+            procedure.warn(
+                    "Another cluster made Nomad's snapshot, so its jobs were stopped before any could start here: "
+                            + stopped.size() + " of them. nomad job inspect shows each; --start-jobs runs them all.");
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.nonet.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.ClientException;
+import io.nonet.observe.Observation.Step;
+import io.nonet.topology.NodeSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** The steps and waits of what an operator does to a running cluster. Each is recorded, so that the run shows the procedure. */
+record Procedure(Cluster cluster) {
+    /** For what waits for no timer but those of gossip and elections. */
+    static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
+    private static final Duration TO_BE_READY = Duration.ofMinutes(3);
+
+    <T> T step(String description, Supplier<T> action) {
+        return cluster.timeline().run(Step.started(description), action, e -> String.valueOf(e.getMessage()));
+    }
+
+    void step(String description, Runnable action) {
+        step(description, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    void warn(String text) {
+        cluster.timeline().record(Step.warning(text));
+    }
+
+    /** Waits for a condition that needs no words besides those of the wait. */
+    void await(String what, BooleanSupplier holds) {
+        step("wait until " + what, () -> require(what, holds));
+    }
+
+    /** Repeats calls until the agents accept them. */
+    void retry(String description, Runnable calls) {
+        step(
+                description,
+                () -> require("it is possible to " + description, () -> {
+                    calls.run();
+                    return true;
+                }));
+    }
+
+    /**
+     * Waits without a step.
+     *
+     * @throws NotReadyException at the {@link #LIMIT}
+     */
+    void require(String what, BooleanSupplier holds) {
+        Duration limit = cluster.machines().get(0).hostSpeed().stretch(LIMIT);
+        lastProblem(limit, () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"), () -> false)
+                .ifPresent(last -> {
+                    throw new NotReadyException(cluster.name(), limit, List.of("expected that " + what + ": " + last));
+                });
+    }
+
+    /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
+    Optional<String> lastProblem(Duration limit, Supplier<Optional<String>> problem, BooleanSupplier isHopeless) {
+        AtomicReference<Optional<String>> last = new AtomicReference<>(Optional.of("the first look did not end"));
+        try {
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(100))
+                    .dontCatchUncaughtExceptions()
+                    .atMost(limit)
+                    .until(() -> {
+                        Optional<String> now = look(problem);
+                        last.set(now);
+                        return now.isEmpty() || isHopeless.getAsBoolean();
+                    });
+        } catch (ConditionTimeoutException e) {
+            // The last problem says more.
+        }
+        return requireNonNull(last.get());
+    }
+
+    private Optional<String> look(Supplier<Optional<String>> problem) {
+        try {
+            return problem.get();
+        } catch (ClientException | NoAgreedLeaderException e) {
+            if (e instanceof ClientException call) {
+                call.throwIfIncompleteAnswer();
+            }
+            return Optional.of(cluster.timeline().redaction().apply(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Returns what waits until the cluster is ready again. That does nothing if agents are missing now, or there is no leader. */
+    Runnable recovery() {
+        boolean isWhole = cluster.directory().activeFaults().isEmpty()
+                && cluster.systems().stream()
+                        .allMatch(system -> system.selfDeclaredLeader().isPresent()
+                                && !Parallel.map(system.agents(), system::answers)
+                                        .contains(false));
+        return isWhole ? this::awaitReady : () -> {};
+    }
+
+    void awaitReady() {
+        step("wait until the cluster is ready", () -> cluster.readiness().recover(TO_BE_READY));
+    }
+
+    /** @throws EnvironmentUnusableException if no server leads within an election's time */
+    NodeSpec leader(AgentSystem system) {
+        return findLeader(system)
+                .orElseThrow(() -> new EnvironmentUnusableException(
+                        system.agent().title() + " has no leader in cluster " + cluster.name() + ".",
+                        "Heal the cluster, or recover its quorum: docs/operations.md says how."));
+    }
+
+    /** Empty if no server leads within an election's time. */
+    Optional<NodeSpec> findLeader(AgentSystem system) {
+        AtomicReference<Optional<NodeSpec>> leader = new AtomicReference<>(Optional.empty());
+        lastProblem(
+                Duration.ofSeconds(15L * cluster.topology().raftMultiplier()),
+                () -> leader.updateAndGet(any -> system.selfDeclaredLeader()).isPresent()
+                        ? Optional.empty()
+                        : Optional.of("no leader"),
+                () -> false);
+        return requireNonNull(leader.get());
+    }
+}

@@ -1,0 +1,269 @@
+package io.nonet.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.Member;
+import io.nonet.client.consul.ConsulClient;
+import io.nonet.observe.FileErrors;
+import io.nonet.observe.OwnerOnly;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.VersionNumber;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Saves and restores the state of Consul and Nomad, by the agents' own commands and in their formats. Nothing of a snapshot's content is
+ * recorded.
+ *
+ * <p>A folder of snapshots has {@code consul.snap}, {@code nomad.snap}, and in {@code keystore} the keys of Nomad's variables and identities,
+ * which its snapshot lacks before Nomad 1.9.
+ */
+public final class Snapshots {
+    /** The name of the folder with Nomad's keys, on a server and beside a snapshot. */
+    public static final String KEYSTORE = "keystore";
+
+    /** Calls at a time: a snapshot of production may have thousands of nodes and jobs. */
+    static final int PARALLEL = 16;
+
+    /**
+     * Restores a snapshot on a server of its own, which schedules nothing and is removed again. Not {@code nomad operator snapshot state}: in
+     * Nomad 1.6.3 that fails for every file (hashicorp/nomad#19630).
+     */
+    private static final String TRY_IN_NOMAD = """
+            folder=$(mktemp -d) && . /etc/nonet/machine.env || exit
+            trap 'kill -9 $server; rm -rf $folder' EXIT
+            echo '{"bind_addr": "127.0.0.1", "ports": {"http": 14646, "rpc": 14647, "serf": 14648}, "disable_update_check": true,
+                "advertise": {"http": "127.0.0.1", "rpc": "127.0.0.1", "serf": "127.0.0.1"},
+                "server": {"enabled": true, "bootstrap_expect": 1, "num_schedulers": 0},
+                "consul": {"auto_advertise": false, "server_auto_join": false}}' >$folder/nomad.json
+            nomad="env -i /opt/nomad/$NOMAD_VERSION/nomad"
+            $nomad agent -config $folder/nomad.json -data-dir $folder/data >/dev/null 2>&1 &
+            server=$!
+            /usr/local/lib/nonet/wait-for port 14646 &&
+                timeout 60 sh -c 'until curl -fs http://127.0.0.1:14646/v1/jobs; do sleep 0.1; done' &&
+                $nomad operator snapshot restore -address http://127.0.0.1:14646 %s >/dev/null 2>&1
+            """;
+
+    private final Cluster cluster;
+    private final Procedure procedure;
+
+    /** What happens to the jobs of a snapshot that another cluster made. Those of the cluster's own go on as they were. */
+    public enum ForeignJobs {
+        STOPPED,
+        STARTED
+    }
+
+    private Snapshots(Cluster cluster) {
+        this.cluster = cluster;
+        this.procedure = new Procedure(cluster);
+    }
+
+    public static Snapshots on(Cluster cluster) {
+        return new Snapshots(cluster);
+    }
+
+    /** The snapshot of Consul or Nomad in a folder. */
+    public static Path file(Path folder, Agent agent) {
+        return folder.resolve(agent.label() + ".snap");
+    }
+
+    /**
+     * Saves both systems in a folder, which is created. Only you can read the files. Replaces earlier ones.
+     *
+     * @throws EnvironmentUnusableException if a system has no leader, or the folder cannot be written
+     */
+    public void save(Path folder) {
+        cluster.systems().forEach(procedure::leader);
+        try {
+            OwnerOnly.createFolders(folder);
+            for (AgentSystem system : cluster.systems()) {
+                NodeSpec leader = procedure.leader(system);
+                NodeCopy copy = NodeCopy.on(cluster, leader);
+                String there = onNode(system.agent());
+                try {
+                    cluster.shell(leader).run("umask 077 && rm -f " + there + " && " + command(system.agent(), "save"));
+                    if (system.agent() == Agent.NOMAD
+                            && !NomadRestore.keys(cluster, leader).isEmpty()) {
+                        cluster.shell(leader).asCommand("copy " + NomadRestore.KEYSTORE + " to a safe place", () -> {
+                            try {
+                                copy.download(NomadRestore.KEYSTORE, folder);
+                            } catch (IOException e) {
+                                throw EnvironmentUnusableException.unwritable("write to " + folder, e);
+                            }
+                        });
+                    }
+                    copy.download(there, part(folder, system.agent()));
+                } finally {
+                    copy.remove(there);
+                }
+            }
+            cluster.directory().addSavedIds(new NomadRestore(cluster, Optional.empty()).nodeIds());
+            for (Agent agent : cluster.topology().agents()) {
+                Files.move(part(folder, agent), file(folder, agent), StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (IOException e) {
+            throw EnvironmentUnusableException.unwritable("write to " + folder, e);
+        }
+    }
+
+    /**
+     * Restores the snapshots of a folder, with its keystore.
+     *
+     * @throws TopologyException if it has none, or as the other method does
+     */
+    public void restore(Path folder, ForeignJobs jobs) {
+        List<Path> files = Stream.of(Agent.values())
+                .map(agent -> file(folder, agent))
+                .filter(Files::exists)
+                .toList();
+        if (files.isEmpty()) {
+            throw SnapshotFile.wrong(folder, "it has neither consul.snap nor nomad.snap. Name the files themselves.");
+        }
+        restore(files, Optional.of(folder.resolve(KEYSTORE)).filter(Files::isDirectory), jobs);
+    }
+
+    /**
+     * Replaces the state of Consul, of Nomad or of both. Then it lets the cluster's nodes register again in place of the snapshot's, and
+     * creates Nonet's ACL tokens again. Wait for {@link Cluster#readiness} afterwards. Safe to repeat.
+     *
+     * @param files at most one of each system, with any name
+     * @param keystore a copy of that folder of a Nomad server
+     * @throws TopologyException if a file is no snapshot, is not whole, or is of a newer version; nothing was changed
+     * @throws EnvironmentUnusableException if a system has no leader, or a Nomad server does not answer; nothing was changed
+     */
+    public void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs) {
+        NomadRestore nomad = new NomadRestore(cluster, keystore);
+        Map<Agent, SnapshotFile> snapshots = new EnumMap<>(Agent.class);
+        Set<String> ids = nomad.ids();
+        for (Path path : files) {
+            SnapshotFile snapshot = SnapshotFile.read(path, ids);
+            if (snapshots.put(snapshot.agent(), snapshot) != null) {
+                throw SnapshotFile.wrong(
+                        path, "it is the second snapshot of " + snapshot.agent().title() + ". Name only one.");
+            }
+            requireNotNewer(snapshot);
+        }
+        if (snapshots.containsKey(Agent.NOMAD)) {
+            nomad.requireAllServers();
+        }
+        Map<Agent, NodeSpec> holders = new EnumMap<>(Agent.class);
+        try {
+            snapshots.forEach((agent, snapshot) -> {
+                NodeSpec leader = procedure.leader(new AgentSystem(cluster, agent));
+                holders.put(agent, leader);
+                uploadAndCheck(snapshot, leader);
+            });
+            holders.forEach((agent, holder) -> {
+                Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
+                if (agent == Agent.CONSUL) {
+                    restore.run();
+                    followInConsul();
+                } else {
+                    nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
+                }
+            });
+        } finally {
+            holders.forEach((agent, holder) -> NodeCopy.on(cluster, holder).remove(onNode(agent)));
+        }
+    }
+
+    private void requireNotNewer(SnapshotFile snapshot) {
+        Agent agent = snapshot.agent();
+        AgentSystem system = agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem();
+        for (NodeSpec server : system.servers()) {
+            String own = cluster.topology().versions(server).of(agent);
+            snapshot.version()
+                    .map(version -> version.major() + "." + version.minor() + ".")
+                    .filter(release -> !VersionNumber.of(own).isAtLeast(release + "0"))
+                    .ifPresent(release -> {
+                        String found =
+                                release + snapshot.version().orElseThrow().patch();
+                        throw SnapshotFile.wrong(
+                                snapshot.path(),
+                                "it is of %s %s, and %s runs %s, which would drop or refuse what it does not know. Launch a cluster with --%s %2$s."
+                                        .formatted(agent.title(), found, server.name(), own, agent.label()));
+                    });
+        }
+    }
+
+    /** A server crashes if it cannot load a snapshot that it has accepted. So the agent's own program loads it first. */
+    private void uploadAndCheck(SnapshotFile snapshot, NodeSpec server) {
+        String there = onNode(snapshot.agent());
+        NodeShell shell = cluster.shell(server);
+        shell.asCommand("copy the snapshot to " + there, () -> {
+            try {
+                NodeCopy.on(cluster, server).upload(snapshot.path(), there);
+            } catch (IOException e) {
+                throw SnapshotFile.wrong(snapshot.path(), "it cannot be read: " + FileErrors.reason(e));
+            }
+        });
+        // Their output has values of the snapshot, so it stays on the node.
+        String check = snapshot.agent() == Agent.CONSUL
+                ? "out=$(consul snapshot inspect " + there + " 2>&1) && ! echo \"$out\" | grep -q 'Unknown('"
+                : TRY_IN_NOMAD.formatted(there);
+        if (!shell.exec("chmod 600 " + there + " && " + check).succeeded()) {
+            throw SnapshotFile.wrong(
+                    snapshot.path(),
+                    "%s %s cannot read its state, which may be of a newer version or of the Enterprise edition. Launch a cluster of the version that made it."
+                            .formatted(
+                                    snapshot.agent().title(),
+                                    cluster.topology().versions(server).of(snapshot.agent())));
+        }
+    }
+
+    /** The catalog has the snapshot's agents now. Consul would remove those of other names itself, but one with a name of ours blocks that. */
+    private void followInConsul() {
+        AgentSystem consul = cluster.consulSystem();
+        if (cluster.topology().acl()) {
+            procedure.retry("create Nonet's tokens in Consul again", consul::restoreTokens);
+        }
+        NodeSpec leader = procedure.leader(consul);
+        ConsulClient client = cluster.consul(leader);
+        Set<String> known = ConcurrentHashMap.newKeySet();
+        procedure.retry("remove the agents from the catalog that are not of this cluster", () -> {
+            Map<String, String> ids = consul.members(leader).stream()
+                    .collect(Collectors.toMap(
+                            Member::name, member -> member.tags().getOrDefault("id", "")));
+            Parallel.forEach(PARALLEL, client.catalog().nodes(), node -> {
+                if (node.id().equals(ids.get(node.name()))) {
+                    known.add(node.name());
+                } else if (ids.containsKey(node.name())
+                        || client.health().node(node.name()).stream()
+                                .anyMatch(check -> check.checkId().equals("serfHealth"))) {
+                    client.catalog().deregister(node.name());
+                }
+            });
+        });
+        // They would take up to a minute to register again.
+        for (NodeSpec node : consul.inRollingOrder(consul.agents())) {
+            if (!known.contains(node.name()) && consul.answers(node)) {
+                consul.restart(node);
+            }
+        }
+    }
+
+    /** An interrupt leaves no snapshot without the other, or without its keys. */
+    private static Path part(Path folder, Agent agent) {
+        return folder.resolve("." + agent.label() + ".snap.part");
+    }
+
+    private static String onNode(Agent agent) {
+        return "/var/tmp/" + agent.label() + ".snap";
+    }
+
+    private static String command(Agent agent, String verb) {
+        return (agent == Agent.CONSUL ? "consul snapshot " : "nomad operator snapshot ") + verb + " " + onNode(agent);
+    }
+}

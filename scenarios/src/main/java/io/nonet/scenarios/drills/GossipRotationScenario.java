@@ -1,0 +1,95 @@
+package io.nonet.scenarios.drills;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.client.Member;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.Service;
+import io.nonet.junit.NonetTest;
+import io.nonet.junit.Scenario;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The gossip keys are replaced while one Consul agent is away. Consul reports success without it, so the old key must stay until that
+ * agent is back and has the new one.
+ */
+@NonetTest(fresh = true)
+@Scenario(
+        name = "gossip-rotation",
+        summary = "Drill: the gossip key is replaced while an agent is away.",
+        typicalSeconds = 40)
+public record GossipRotationScenario(Cluster cluster, Story story) implements ClusterStory {
+    private static final String GOAL = "the agent is a member again";
+
+    @Test
+    @DisplayName("the old key stays until the agent is back")
+    void theRotationWaitsForTheAgent() {
+        try (Drill drill = new Drill(cluster, story)) {
+            NodeSpec away = clients().get(2);
+            GossipRotation rotation = GossipRotation.on(cluster, cluster.consulSystem());
+            try (Injection killed = takeAway(away)) {
+                rotation.install();
+                cluster.shell(leader(cluster.consulSystem())).run("consul members -status=failed");
+                step("start the agent again", killed::heal);
+            }
+            step("wait until it is a member again", await("a member", Polling.READY_AGAIN), () -> requireMember(away));
+            rotation.run();
+            // A restart shows which keys the agent has on its disk.
+            cluster.consulSystem().restart(away);
+            drill.reached(GOAL, () -> requireMember(away));
+            GossipRotation.on(cluster, cluster.nomadSystem()).run();
+            drill.finish(Drill.Loss.NOTHING);
+        }
+    }
+
+    @Test
+    @Tag(Mistakes.TAG)
+    @DisplayName("mistake: the old key is removed while the agent is away")
+    void theOldKeyIsRemovedTooEarly() {
+        try (Drill drill = new Drill(cluster, story)) {
+            NodeSpec away = clients().get(2);
+            Injection killed = takeAway(away);
+            GossipRotation.on(cluster, cluster.consulSystem()).run();
+            step("start the agent again", killed::heal);
+            drill.missed(
+                    GOAL,
+                    () -> requireMember(away),
+                    leader(cluster.consulSystem()),
+                    Service.CONSUL,
+                    "No installed keys could decrypt");
+        }
+    }
+
+    private Injection takeAway(NodeSpec node) {
+        Injection killed = inject(
+                "kill the Consul agent of " + node.name(),
+                new ProcessFault(node.name(), Service.CONSUL, ProcessFault.Action.KILL));
+        premise("it no longer answers", killed::awaitEffect);
+        premise("the servers count it as failed", await("a failed member", Polling.READY_AGAIN), () -> assertThat(
+                        alive())
+                .doesNotContain(node.name()));
+        return killed;
+    }
+
+    private void requireMember(NodeSpec node) {
+        assertThat(alive()).contains(node.name());
+        assertThat(cluster.consulSystem().leader(List.of(node))).isNotNull();
+    }
+
+    private List<String> alive() {
+        return cluster.consul().agent().members().stream()
+                .filter(Member::isAlive)
+                .map(Member::name)
+                .toList();
+    }
+}

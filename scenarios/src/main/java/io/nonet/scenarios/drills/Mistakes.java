@@ -1,0 +1,19 @@
+package io.nonet.scenarios.drills;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+
+/** The tests of drills that make a mistake on purpose. Such a test passes if the damage shows. */
+public final class Mistakes {
+    /** JUnit's tag of these tests. */
+    public static final String TAG = "mistake";
+
+    private Mistakes() {}
+
+    /** Whether a scenario has one. */
+    public static boolean anyIn(Class<?> scenario) {
+        return Stream.of(scenario.getDeclaredMethods())
+                .flatMap(method -> Stream.of(method.getAnnotationsByType(Tag.class)))
+                .anyMatch(tag -> tag.value().equals(TAG));
+    }
+}

@@ -1,0 +1,96 @@
+package io.nonet.scenarios.drills;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.client.RaftServer;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.Service;
+import io.nonet.junit.NonetTest;
+import io.nonet.junit.Scenario;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation;
+import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each server of both systems makes way for a new one with another name and address: add one, wait for its vote, and let an old one leave. */
+@NonetTest(fresh = true)
+@Scenario(
+        name = "server-replacement",
+        summary = "Drill: all servers make way for new ones, and no write is lost.",
+        typicalSeconds = 130)
+public record ServerReplacementScenario(Cluster cluster, Story story) implements ClusterStory {
+    private static final String GOAL = "only new servers vote";
+
+    @Test
+    @DisplayName("all servers are replaced one by one, with new addresses")
+    void allServersAreReplaced() {
+        try (Drill drill = new Drill(cluster, story)) {
+            NodeChanges changes = NodeChanges.on(cluster);
+            List<NodeSpec> old = cluster.topology().nodes();
+            Set<String> allocations = drill.web.runningIds();
+            for (int round = 0; round < 3; round++) {
+                cluster.systems().forEach(system -> changes.add(system.agent().servers()));
+                awaitReady();
+                for (AgentSystem system : cluster.systems()) {
+                    cluster.shell(leader(system)).run(system.agent().label() + " operator raft list-peers");
+                    changes.remove(system.inRollingOrder(old).get(0));
+                }
+                awaitReady();
+            }
+            drill.reached(GOAL, () -> cluster.systems().forEach(system -> requireOnlyNewVoters(system, old)));
+            drill.finish(Drill.Loss.NOTHING);
+            check("the same tasks still run", () -> assertThat(drill.web.runningIds())
+                    .isEqualTo(allocations));
+        }
+    }
+
+    @Test
+    @Tag(Mistakes.TAG)
+    @DisplayName("mistake: old servers are switched off before the new ones have votes")
+    void nobodyWaitsForTheVotes() {
+        try (Drill drill = new Drill(cluster, story)) {
+            AgentSystem consul = cluster.consulSystem();
+            List<NodeSpec> old = consul.servers();
+            // As long as a server with much data may need to catch up.
+            cluster.shell(leader(consul)).run("consul operator autopilot set-config -server-stabilization-time=10m");
+            for (NodeSpec server : old.subList(0, 2)) {
+                NodeChanges.on(cluster).add(Role.CONSUL_SERVER);
+                step("switch " + server.name() + " off at once", cluster.machine(server)::powerOff);
+                cluster.timeline()
+                        .record(new Observation.NodeState(server.name(), Optional.empty(), Observation.State.DOWN));
+            }
+            List<NodeSpec> running =
+                    consul.servers().subList(2, consul.servers().size());
+            // It may believe for a moment that it still leads.
+            drill.missed(
+                    "the three servers that run have a leader",
+                    () -> cluster.consul(running.get(0))
+                            .withCallTimeout(Duration.ofSeconds(2))
+                            .kv()
+                            .put("drill", "done"),
+                    old.get(2),
+                    Service.CONSUL,
+                    "Election timeout reached|No cluster leader");
+        }
+    }
+
+    private void requireOnlyNewVoters(AgentSystem system, List<NodeSpec> old) {
+        assertThat(system.servers()).hasSize(3).doesNotContainAnyElementsOf(old);
+        assertThat(system.configuration(system.leader()).servers())
+                .allMatch(RaftServer::voter)
+                .map(peer -> peer.address().replaceFirst(":.*", ""))
+                .containsExactlyInAnyOrderElementsOf(system.servers().stream()
+                        .map(server -> cluster.machine(server).address())
+                        .toList());
+    }
+}
