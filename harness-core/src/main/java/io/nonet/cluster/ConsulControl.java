@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.ApiException;
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
@@ -96,6 +97,17 @@ record ConsulControl(Cluster cluster) implements AgentControl {
         Parallel.forEach(missingTokens(), name -> cluster.consul()
                 .acl()
                 .createToken(TokenNames.inConsul(name), requireNonNull(rules.get(name)), cluster.token(name)));
+    }
+
+    /** A snapshot of another of Nonet's clusters has tokens with the same names, and other secrets. */
+    void createUnknownTokens() {
+        Components.consulTokens(cluster.topology()).forEach((name, rules) -> {
+            try {
+                cluster.consul().withToken(cluster.token(name)).acl().self();
+            } catch (ApiException unknown) {
+                cluster.consul().acl().createToken(TokenNames.inConsul(name), rules, cluster.token(name));
+            }
+        });
     }
 
     private List<String> missingTokens() {

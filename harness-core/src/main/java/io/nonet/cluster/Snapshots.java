@@ -227,7 +227,10 @@ public final class Snapshots {
     private void followInConsul() {
         AgentSystem consul = cluster.consulSystem();
         if (cluster.topology().acl()) {
-            procedure.retry("create Nonet's tokens in Consul again", consul::restoreTokens);
+            procedure.retry("create Nonet's tokens in Consul again", () -> {
+                new ConsulControl(cluster).createUnknownTokens();
+                consul.restoreTokens();
+            });
         }
         NodeSpec leader = procedure.leader(consul);
         ConsulClient client = cluster.consul(leader);

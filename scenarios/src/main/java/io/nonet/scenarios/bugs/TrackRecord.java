@@ -248,9 +248,11 @@ public record TrackRecord(Cluster cluster, Story story) implements ClusterStory 
                 .until(() -> cluster.timeline().instant().isAfter(expiry)));
         // That ends the connection which Nomad has open.
         cluster.consulSystem().restart(client);
-        start("ghost", 1);
-        Supplier<Boolean> isRefused =
-                () -> cluster.machine(client).log(Service.NOMAD, 200).matches("(?s).*tls: (bad|expired) certificate.*");
+        run(file("ghost").parse(cluster));
+        // Consul may reset the connection before Nomad has read why.
+        Supplier<Boolean> isRefused = () -> cluster.machine(client)
+                .log(Service.NOMAD, 200)
+                .matches("(?s).*(tls: (bad|expired) certificate|still unable to update services in Consul).*");
         premise(
                 "its service is in Consul, or Consul refuses Nomad",
                 await("either", Polling.READY_AGAIN).pollInterval(Duration.ofMillis(500)),

@@ -53,7 +53,7 @@ public record CertificateExpiryScenario(Cluster cluster, Story story) implements
                     () -> assertThat(job.healthy()).hasSize(1),
                     node(),
                     Service.NOMAD,
-                    "consul.*tls: (bad|expired) certificate");
+                    "consul.*tls: (bad|expired) certificate|still unable to update services in Consul");
         }
     }
 
