@@ -26,7 +26,7 @@ class TrackRecordIT {
         requireExitCode(ExitCode.FAILED, "bug", name);
         String fixed = Bugs.byName().get(name).goneIn();
         if (!fixed.isEmpty()) {
-            requireExitCode(ExitCode.OK, "bug", name, "--nomad", fixed);
+            requireExitCode(ExitCode.OK, "bug", name, "--" + name.substring(0, name.indexOf('-')), fixed);
         }
     }
 

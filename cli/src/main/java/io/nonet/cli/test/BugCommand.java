@@ -14,6 +14,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "bug",
-        header = "Show real bugs of Nomad on a real cluster.",
+        header = "Show real bugs of Consul and Nomad on a real cluster.",
         description = {
             "Without arguments it lists them. Each has the number of its public report, and runs on a new cluster.",
             "Exit codes: 1 a bug has shown, 0 none has, 2 inconclusive, 3 unsupported environment."
@@ -40,8 +41,11 @@ public final class BugCommand extends CliCommand {
     @Parameters(arity = "0..*", paramLabel = "NAME", description = "Such as nomad-10727.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--all", description = "Run all of them.")
+    @Option(names = "--all", description = "Run all of them; with a version, those of its program.")
     private boolean all;
+
+    @Option(names = "--consul", paramLabel = "VERSION", description = "Default: a version that has the bug.")
+    private @Nullable String consul;
 
     @Option(names = "--nomad", paramLabel = "VERSION", description = "Default: a version that has the bug.")
     private @Nullable String nomad;
@@ -52,8 +56,11 @@ public final class BugCommand extends CliCommand {
     @Override
     public Integer call() {
         Map<String, Bug> bugs = new TreeMap<>(Bugs.byName());
+        Map<Agent, String> versions = new EnumMap<>(Agent.class);
+        Optional.ofNullable(consul).ifPresent(version -> versions.put(Agent.CONSUL, version));
+        Optional.ofNullable(nomad).ifPresent(version -> versions.put(Agent.NOMAD, version));
         if (names.isEmpty() && !all) {
-            if (nomad != null || isGiven("--repeat")) {
+            if (!versions.isEmpty() || isGiven("--repeat")) {
                 throw wrong("expected the name of a bug, or --all");
             }
             Table table = new Table("NAME", "SEEN IN", "NOT IN", "WHAT");
@@ -68,10 +75,14 @@ public final class BugCommand extends CliCommand {
         names.stream().filter(name -> !bugs.containsKey(name)).findFirst().ifPresent(name -> {
             throw wrong("there is no bug '" + name + "'; these are known: " + String.join(", ", bugs.keySet()));
         });
-        bugs.keySet().removeIf(name -> !all && !names.contains(name));
         Map<String, Topology> topologies = new TreeMap<>();
-        bugs.forEach((name, bug) -> topologies.put(
-                name, Topology.nineNodes().withVersion(Agent.NOMAD, nomad == null ? bug.seenIn() : nomad)));
+        bugs.forEach((name, bug) -> {
+            Agent agent = Bugs.agent(name);
+            if (names.contains(name) || (all && (versions.isEmpty() || versions.containsKey(agent)))) {
+                topologies.put(name, Topology.nineNodes().withVersion(agent, bug.seenIn()));
+            }
+        });
+        versions.forEach((agent, version) -> topologies.replaceAll((name, own) -> own.withVersion(agent, version)));
         topologies.values().stream().distinct().forEach(topology -> {
             VersionCheck.requireUsable(topology);
             warn(Release.warnings(topology));
@@ -82,12 +93,16 @@ public final class BugCommand extends CliCommand {
     }
 
     private int run(Map<String, Topology> topologies) {
-        Table table = new Table("NAME", "NOMAD", "RESULT");
+        Table table = new Table("NAME", "VERSION", "RESULT");
         List<ScenarioOutcomes> outcomes = new ArrayList<>();
         topologies.forEach((name, topology) -> {
-            String version = topology.versionsOf(Agent.NOMAD);
-            System.setProperty("nonet.repeat", "./nonet bug " + name + " --nomad " + version);
-            var test = new ScenarioDescription(Bugs.tests(), name, name, Duration.ZERO, topology, true, false);
+            Agent agent = Bugs.agent(name);
+            String version = topology.versionsOf(agent);
+            System.setProperty(
+                    "nonet.repeat",
+                    "./nonet bug %s --consul %s --nomad %s"
+                            .formatted(name, topology.versionsOf(Agent.CONSUL), topology.versionsOf(Agent.NOMAD)));
+            var test = new ScenarioDescription(Bugs.tests(agent), name, name, Duration.ZERO, topology, true, false);
             ScenarioOutcomes own = new ScenarioRunner(
                             context,
                             List.of(test),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
-import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.JobStub;
@@ -19,7 +18,6 @@ import io.nonet.cluster.Service;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.internal.Task;
-import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -34,20 +32,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
-import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The tests of {@code nonet bug}. Each checks what should be, in its last check, and so fails on a version that has its bug. All before that
- * are premises: without them a run is inconclusive.
- *
- * <p>Maven does not run this class, since its name ends in neither {@code Scenario} nor {@code IT}.
- */
+/** Nomad's part of the track record. */
 @NonetTest(fresh = true)
-public record TrackRecord(Cluster cluster, Story story) implements ClusterStory {
+public record NomadBugs(Cluster cluster, Story story) implements BugStory {
     /** A bug that adds something does so within two seconds; the periodic job is due every five. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(7);
 
@@ -288,24 +280,6 @@ public record TrackRecord(Cluster cluster, Story story) implements ClusterStory 
                         cluster.nomad().allocations().checks(allocation.id()))
                 .singleElement()
                 .matches(check -> check.status().equals("success"), "passes"));
-    }
-
-    /** Any other failure of a test says nothing about its bug. */
-    private void verify(String name, Runnable expectation) {
-        check(name, () -> {
-            try {
-                expectation.run();
-            } catch (AssertionError | ConditionTimeoutException e) {
-                if (e.getCause() instanceof ClientException) {
-                    throw e;
-                }
-                throw new BugShown(e);
-            }
-        });
-    }
-
-    private void verify(String name, ConditionFactory wait, ThrowingRunnable assertion) {
-        verify(name, () -> wait.untilAsserted(assertion));
     }
 
     private RunningJob start(String name, int count) {
