@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.ApiException;
+import io.nonet.client.consul.CatalogNode;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeShell;
@@ -55,6 +56,10 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
                 requireForbidden(() -> cluster.consul().withToken("").kv().put("drill", "done"));
                 requireForbidden(() -> cluster.nomad().withToken("").jobs().run(drill.web.spec()));
             });
+            check("a look-up without a token finds the job", await("its instances", SOON), () -> assertThat(
+                            cluster.consul().withToken("").health().passing(drill.web.id()))
+                    .isNotEmpty());
+            check("each Consul agent can change its node", this::requireAgentTokens);
             RunningJob job = drill.runOn(clients().get(2));
             drill.reached(GOAL, () -> assertThat(job.healthy()).hasSize(1));
             drill.finish(Drill.Loss.REQUESTS);
@@ -104,6 +109,17 @@ public record AclRolloutScenario(Cluster cluster, Story story) implements Cluste
                     .acl()
                     .setAgentToken(token));
         }
+    }
+
+    /** An agent without its token seems to work until something about its node changes. */
+    private void requireAgentTokens() {
+        String change = "echo 'node_meta { drill = \"done\" }' >/etc/consul.d/meta.hcl && sv hup /etc/service/consul";
+        cluster.machines().forEach(machine -> machine.run(SOON, "cannot reload Consul", List.of("sh", "-c", change)));
+        await("the change in the catalog", Polling.READY_AGAIN)
+                .untilAsserted(() -> assertThat(cluster.consul().catalog().nodes())
+                        .filteredOn(node -> !node.meta().containsKey("drill"))
+                        .map(CatalogNode::name)
+                        .isEmpty());
     }
 
     /** The same restart gives Nomad its token for Consul. Once the leader has ACLs, the operator can get a token. */

@@ -14,7 +14,9 @@ import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
     @DisplayName("the old key stays until the agent is back")
     void theRotationWaitsForTheAgent() {
         try (Drill drill = new Drill(cluster, story)) {
+            Set<String> old = keys();
             NodeSpec away = clients().get(2);
             GossipRotation rotation = GossipRotation.on(cluster, cluster.consulSystem());
             try (Injection killed = takeAway(away)) {
@@ -48,6 +51,10 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
             cluster.consulSystem().restart(away);
             drill.reached(GOAL, () -> requireMember(away));
             GossipRotation.on(cluster, cluster.nomadSystem()).run();
+            // A failure must quote no key.
+            check("each system has one key, which is new", () -> assertThat(
+                            keys().stream().map(key -> old.contains(key) ? "old" : "new"))
+                    .containsExactly("new", "new"));
             drill.finish(Drill.Loss.NOTHING);
         }
     }
@@ -91,5 +98,12 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
                 .filter(Member::isAlive)
                 .map(Member::name)
                 .toList();
+    }
+
+    /** All that any member of Consul or Nomad has. */
+    private Set<String> keys() {
+        Set<String> keys = new HashSet<>(cluster.consul().agent().keyring().keys());
+        keys.addAll(cluster.nomad().agent().keyring().keys());
+        return keys;
     }
 }
