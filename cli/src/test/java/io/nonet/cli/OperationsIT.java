@@ -38,7 +38,12 @@ class OperationsIT {
                 .contains("client.meta")
                 .doesNotContain("log_level");
         assertThat(on("nomad-client-0", "nomad node status -self -verbose")).doesNotContain("r7");
+        // As operators do before a restart.
+        on("nomad-client-0", "nomad node drain -self -enable -yes");
         ok("configure nomad-client rack.hcl --restart");
+        assertThat(ok("node add nomad-client")).contains("ineligible");
+        on("nomad-client-0", "nomad node eligibility -self -enable");
+        ok("node remove nomad-client-1");
 
         Files.writeString(folder.resolve("rack.hcl"), "client { host_volume \"x\" { path = \"/nowhere\" } }");
         assertThat(nonet(ExitCode.USAGE, "configure nomad-client-0 rack.hcl --restart"))

@@ -127,8 +127,12 @@ record Departure(Cluster cluster, NodeSpec node) {
         procedure.await(
                 "Consul knows that " + node.name() + " is gone",
                 () -> member(consul, leader).filter(Member::isAlive).isEmpty());
-        if (member(consul, leader).isPresent()) {
-            cluster.shell(leader).attempt("consul force-leave -prune " + node.name());
+        // Not -prune: an agent does that seconds later, also to a node that has come back, and then never sees that
+        // one.
+        if (member(consul, leader)
+                .filter(one -> one.status() != MemberStatus.LEFT)
+                .isPresent()) {
+            cluster.shell(leader).attempt("consul force-leave " + node.name());
         }
         removePeer(consul, leader, "consul operator raft remove-peer -id=");
         procedure.require("Consul's catalog forgets " + node.name(), () -> {

@@ -123,6 +123,11 @@ record NomadControl(Cluster cluster) implements AgentControl {
                 .toList();
     }
 
+    /** Whether one of the {@link #registrationProblems} is only that a client takes no tasks. */
+    static boolean isOfDrain(String problem) {
+        return problem.contains(": expected ready and eligible, found ready and ");
+    }
+
     /** What is wrong with a client's registration in Nomad, and what to do. Registrations that are down beside another are normal. */
     static List<String> registrationProblems(Topology topology, NodeSpec client, List<NodeStub> registered) {
         String onClient = " --name " + topology.name() + " " + client.name();

@@ -96,18 +96,18 @@ record Procedure(Cluster cluster) {
         }
     }
 
-    /** Returns what waits until the cluster is ready again. That does nothing if agents are missing now, or there is no leader. */
+    /** Returns what waits until the cluster is as ready as now. That does nothing if agents are missing now, or there is no leader. */
     Runnable recovery() {
         boolean isWhole = cluster.directory().activeFaults().isEmpty()
                 && cluster.systems().stream()
                         .allMatch(system -> system.selfDeclaredLeader().isPresent()
                                 && !Parallel.map(system.agents(), system::answers)
                                         .contains(false));
-        return isWhole ? this::awaitReady : () -> {};
-    }
-
-    void awaitReady() {
-        step("wait until the cluster is ready", () -> cluster.readiness().recover(TO_BE_READY));
+        if (!isWhole) {
+            return () -> {};
+        }
+        Readiness asBefore = cluster.readiness().despiteLastingProblems();
+        return () -> step("wait until the cluster is ready", () -> asBefore.recover(TO_BE_READY));
     }
 
     /** @throws EnvironmentUnusableException if no server leads within an election's time */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -49,12 +51,20 @@ public final class Readiness {
     /** A stage is checked once the one before it holds: without leaders, the other checks would all fail. Cheap checks come first. */
     private final List<List<Condition>> stages;
 
+    private final Predicate<String> isTolerated;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
     private volatile List<String> lastProblems = List.of("no check has run yet");
     private volatile List<String> recordedProblems = List.of();
     private volatile long recordedAt;
 
     Readiness(Cluster cluster) {
+        this(cluster, problem -> false);
+    }
+
+    private Readiness(Cluster cluster, Predicate<String> isTolerated) {
         this.cluster = cluster;
+        this.isTolerated = isTolerated;
         this.systems = cluster.systems();
         List<Condition> leaders = new ArrayList<>();
         List<Condition> rest = new ArrayList<>();
@@ -84,6 +94,29 @@ public final class Readiness {
      */
     public List<String> problems() {
         return messages(firstFailing(stages));
+    }
+
+    /** The same checks, but a client may be drained or ineligible. That is recorded as a warning. */
+    public Readiness despiteDrains() {
+        return new Readiness(cluster, NomadControl::isOfDrain);
+    }
+
+    /** The same checks, but what is wrong now and does not pass within 15 s may stay so. That is recorded as a warning. */
+    Readiness despiteLastingProblems() {
+        List<Condition> all = stages.stream().flatMap(List::stream).toList();
+        Set<String> lasting = ConcurrentHashMap.newKeySet();
+        lasting.addAll(messages(failing(all)));
+        new Procedure(cluster)
+                .lastProblem(
+                        Duration.ofSeconds(15),
+                        () -> {
+                            if (!lasting.isEmpty()) {
+                                lasting.retainAll(messages(failing(all)));
+                            }
+                            return lasting.stream().findAny();
+                        },
+                        () -> lasting.stream().allMatch(NomadControl::isOfDrain));
+        return new Readiness(cluster, problem -> lasting.contains(problem) || NomadControl.isOfDrain(problem));
     }
 
     /**
@@ -221,16 +254,16 @@ public final class Readiness {
     }
 
     /** The failing conditions of the first stage that has any. */
-    private static Map<Condition, List<String>> firstFailing(List<List<Condition>> stages) {
+    private Map<Condition, List<String>> firstFailing(List<List<Condition>> stages) {
         return stages.stream()
-                .map(Readiness::failing)
+                .map(this::failing)
                 .filter(failing -> !failing.isEmpty())
                 .findFirst()
                 .orElse(Map.of());
     }
 
     /** The conditions that do not hold, each with its problems. */
-    private static Map<Condition, List<String>> failing(Collection<Condition> conditions) {
+    private Map<Condition, List<String>> failing(Collection<Condition> conditions) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
         for (Condition condition : conditions) {
             // Not in parallel: calls to one agent share a connection, and a TLS handshake takes longer than a call.
@@ -243,8 +276,18 @@ public final class Readiness {
                 failing.put(condition, List.of(String.valueOf(e.getMessage())));
             }
         }
+        failing.replaceAll(
+                (condition, problems) -> problems.stream().filter(this::counts).toList());
         failing.values().removeIf(List::isEmpty);
         return failing;
+    }
+
+    private boolean counts(String problem) {
+        boolean counts = !isTolerated.test(problem);
+        if (!counts && !hasWarned.getAndSet(true)) {
+            new Procedure(cluster).warn("The cluster counts as ready in spite of this: " + problem);
+        }
+        return counts;
     }
 
     private static List<String> messages(Map<Condition, List<String>> failing) {

@@ -53,9 +53,9 @@ public final class SoleUse implements AutoCloseable {
 
     private static EnvironmentUnusableException inUse(ClusterDirectory directory, String process) {
         return new EnvironmentUnusableException(
-                "Cluster " + directory.path().getFileName() + " is already in use by a test in process " + process
-                        + ".",
-                "Wait until that test has ended, or use another cluster.");
+                "Cluster " + directory.path().getFileName() + " is already in use by a test or a command in process "
+                        + process + ".",
+                "Wait until it has ended, or use another cluster.");
     }
 
     @Override

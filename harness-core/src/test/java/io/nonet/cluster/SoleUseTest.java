@@ -18,7 +18,7 @@ class SoleUseTest {
         SoleUse first = SoleUse.begin(directory);
         assertThatThrownBy(() -> SoleUse.begin(directory))
                 .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("Cluster mine is already in use by a test in process "
+                .hasMessageContaining("Cluster mine is already in use by a test or a command in process "
                         + ProcessHandle.current().pid());
         first.close();
         SoleUse.begin(directory).close();
@@ -39,7 +39,7 @@ class SoleUseTest {
                 .start();
         assertThat(other.inputReader().readLine()).isEqualTo("begun");
         assertThatThrownBy(() -> SoleUse.begin(directory))
-                .hasMessageContaining("is already in use by a test in process " + other.pid());
+                .hasMessageContaining("is already in use by a test or a command in process " + other.pid());
         other.destroyForcibly().waitFor();
         SoleUse.begin(directory).close();
     }

@@ -66,8 +66,8 @@ public abstract class CliCommand implements Callable<Integer> {
 
     /** The command line as the user typed it, to repeat this command. */
     protected final String typedCommandLine() {
-        List<String> arguments = spec.commandLine().getParseResult().originalArgs();
-        return ("./" + spec.qualifiedName() + " " + HumanText.commandLine(arguments)).strip();
+        List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
+        return ("./" + spec.root().qualifiedName() + " " + HumanText.commandLine(arguments)).strip();
     }
 
     protected final void warn(Collection<String> warnings) {

@@ -16,6 +16,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.Readiness;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.topology.Agent;
@@ -327,14 +328,23 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         awaitReady("");
     }
 
+    /** The same, by other checks. */
+    public void awaitReady(Readiness readiness) {
+        awaitReady("", readiness);
+    }
+
     private void awaitReady(String indent) {
+        awaitReady(indent, cluster.readiness());
+    }
+
+    private void awaitReady(String indent, Readiness readiness) {
         List<String> others = chaos.active().stream().map(ActiveFault::id).toList();
         if (!others.isEmpty()) {
             say("Other faults are active: " + String.join(", ", others) + ". Not waiting until the cluster is ready.");
             return;
         }
         long start = cluster.timeline().nanos();
-        cluster.readiness().recover(RECOVERY_LIMIT);
+        readiness.recover(RECOVERY_LIMIT);
         print(indent + "ready again after "
                 + HumanText.seconds(cluster.timeline().since(start)));
     }

@@ -7,6 +7,7 @@ import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.SoleUse;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Observation.Step;
@@ -15,6 +16,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,18 +27,29 @@ abstract class OperatorCommand extends ClusterCommand {
     public final Integer call() {
         checkArguments();
         Cluster cluster = context.openUnexpired(name());
+        Set<String> problems = ConcurrentHashMap.newKeySet();
         cluster.timeline().addListener(seen -> {
             if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
-                terminal.say("  " + line.text());
+                if (problems.add(line.text())) {
+                    terminal.say("  " + line.text());
+                }
             } else if (seen.observation() instanceof Step step && step.isWarning()) {
                 warn(List.of(step.description()));
             } else if (seen.observation() instanceof Step step && step.stage() == StepStage.STARTED) {
+                problems.clear();
                 terminal.say("nonet: " + step.description());
             }
         });
         SoleUse use = SoleUse.begin(cluster.directory());
         try (InterruptHandler handler = new InterruptHandler(this::interrupted)) {
             run(cluster, handler);
+        } catch (NotReadyException e) {
+            if (e.problems().stream().anyMatch(problem -> problem.contains(" has no leader"))) {
+                terminal.say(
+                        "nonet: servers that have lost their quorum, or all their addresses at once, need a peers.json:"
+                                + " see \"A lost quorum\" in docs/operations.md");
+            }
+            throw e;
         } finally {
             use.close();
         }
@@ -49,7 +63,7 @@ abstract class OperatorCommand extends ClusterCommand {
     abstract void run(Cluster cluster, InterruptHandler handler);
 
     private void interrupted(InterruptHandler handler) {
-        terminal.say("nonet: interrupted; a machine that is being changed is finished first");
+        terminal.say("nonet: interrupted; if a machine is being changed, that is finished first");
         handler.awaitStep();
         terminal.say("  To do the rest: " + typedCommandLine());
     }
@@ -87,7 +101,7 @@ abstract class OperatorCommand extends ClusterCommand {
                 .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())
                 .toList();
         if (off.isEmpty()) {
-            faulty(cluster).awaitReady();
+            faulty(cluster).awaitReady(cluster.readiness().despiteDrains());
         } else {
             terminal.say("Off: " + names(off) + ". Not waiting until the cluster is ready.");
         }

@@ -50,7 +50,8 @@ public final class RotateCommand extends CliCommand {
 
         @Option(
                 names = "--force",
-                description = "Go on without the members that are away. nonet node replace brings them back.")
+                description =
+                        "Go on without the members that are away. nonet node replace brings them back, but not with --keep-data: the old key is part of that.")
         private boolean force;
 
         @Override
@@ -64,7 +65,8 @@ public final class RotateCommand extends CliCommand {
                         + ", and cannot come back without the new key.";
                 if (!away.isEmpty() && !force) {
                     throw new EnvironmentUnusableException(
-                            words, "Heal the cluster first, or add --force to see what happens.");
+                            words,
+                            "Heal the cluster first, or add --force to see what happens. A member that has missed an earlier key needs nonet node replace.");
                 }
                 warn(away.isEmpty() ? List.of() : List.of(words));
             }
