@@ -33,11 +33,13 @@ sub processes {
 # Whether the packet filter can match control groups, which it can only in version 2. A host with version 1 has that tree, too; it
 # is used only if this node has a branch of its own in it.
 my $matches_groups;
+my $KERNEL_CAN = '/run/nonet-matches-groups';
 sub matches_groups {
     return $matches_groups //= do {
         $HAS_V2 or -e "$GROUPS/cgroup.procs" or system "mkdir -p $GROUPS && mount -t cgroup2 none $GROUPS";
         ($HAS_V2 || -e "$GROUPS/cgroup.type")
-            && !system qq{nft -c 'table ip t { chain c { socket cgroupv2 level 1 "../../..$GROUPS"; }; }' 2>/dev/null};
+            && (-e $KERNEL_CAN
+                || !system qq{nft -c 'table ip t { chain c { socket cgroupv2 level 1 "../../..$GROUPS"; }; }' 2>/dev/null && : >$KERNEL_CAN});
     };
 }
 

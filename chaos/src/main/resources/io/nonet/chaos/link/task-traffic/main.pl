@@ -10,8 +10,9 @@ use strict;
 use warnings;
 use Fcntl ':flock';
 use JSON::PP;
-use FindBin '$Bin';
-use lib $Bin;
+# The modules FindBin and lib would take a third of this script's time to start.
+my $Bin;
+BEGIN { unshift @INC, $Bin = __FILE__ =~ s{/[^/]*$}{}r }
 use Rules;
 use Tasks;
 
@@ -183,10 +184,10 @@ if ($command eq 'apply') {
     locked(sub {
         $state->{orders}{ $words[0] } = $order;
         enforce(\%answers);
-        # The supervisor starts it after a reboot, but would take seconds to see it now.
+        # The supervisor starts it after a reboot, but would take seconds to see it now. Its first round can wait like the others.
         mkdir $SERVICE or return;
         Tasks::put("$SERVICE/run", "#!/bin/sh\nexec perl $Bin/main.pl follow 2>/dev/null\n") and chmod 0755, "$SERVICE/run";
-        system "setsid --fork $SERVICE/run </dev/null >/dev/null 2>&1";
+        system "setsid --fork sh -c 'sleep 0.5; exec $SERVICE/run' </dev/null >/dev/null 2>&1";
     });
 } elsif ($command eq 'remove') {
     locked(sub {
