@@ -34,6 +34,8 @@
         <module>chaos</module>
         <module>cloud-adapter-do</module>
         <module>reports</module>
+        <module>jobs</module>
+        <module>trial</module>
         <module>scenarios</module>
         <module>examples</module>
         <module>cli</module>
@@ -145,6 +147,22 @@
             <dependency>
                 <groupId>io.nonet</groupId>
                 <artifactId>nonet-reports</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-jobs</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-jobs</artifactId>
+                <type>test-jar</type>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-trial</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -40,6 +40,14 @@
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
+            <artifactId>nonet-jobs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
         </dependency>
         <dependency>

@@ -23,6 +23,14 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-chaos</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-jobs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
+        </dependency>
         <!-- Makes the reports after all scenarios have run. A test also opens a report in a browser. -->
         <dependency>
             <groupId>io.nonet</groupId>
@@ -36,14 +44,6 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.google.re2j</groupId>
-            <artifactId>re2j</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.github.curious-odd-man</groupId>
-            <artifactId>rgxgen</artifactId>
         </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
@@ -107,6 +107,12 @@
         <dependency>
             <groupId>io.nonet</groupId>
             <artifactId>nonet-harness-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-jobs</artifactId>
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>

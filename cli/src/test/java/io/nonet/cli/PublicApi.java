@@ -56,7 +56,7 @@ final class PublicApi {
     private static boolean isOffered(Class<?> type) {
         Class<?> outer = type.getDeclaringClass();
         return isVisible(type.getModifiers())
-                && !type.getPackageName().endsWith(".internal")
+                && !(type.getPackageName() + ".").contains(".internal.")
                 && !type.isAnonymousClass()
                 && !type.isLocalClass()
                 && (outer == null || isOffered(outer));

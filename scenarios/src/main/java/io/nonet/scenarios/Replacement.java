@@ -1,16 +1,14 @@
 package io.nonet.scenarios;
 
-import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.ClientException;
-import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.observe.Heartbeats;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
@@ -25,21 +23,17 @@ import org.awaitility.core.ThrowingRunnable;
  * and start a process.
  */
 public final class Replacement {
-    /** The longest time between two heartbeats of a client: 2 × {@code min_heartbeat_ttl}. */
-    private static final Duration NEXT_HEARTBEAT = Duration.ofSeconds(2 * 10);
 
     private final Cluster cluster;
     private final Story story;
     private final Duration rescheduleDelay;
-    private long term;
-    /** When the leader of this term was last seen, on the timeline. */
-    private long termSeenAt;
+    private final Heartbeats heartbeats;
 
     private Replacement(Cluster cluster, Story story, Duration rescheduleDelay) {
         this.cluster = cluster;
         this.story = story;
         this.rescheduleDelay = rescheduleDelay;
-        rememberTerm(awaitTerm());
+        this.heartbeats = new Heartbeats(cluster, story);
     }
 
     /** Call this before the client is lost: it remembers the leader's term. */
@@ -54,26 +48,7 @@ public final class Replacement {
 
     /** Waits until the current leader has received a heartbeat from each of these clients, even if it was elected meanwhile. */
     public void awaitHeartbeats(List<NodeSpec> clients) {
-        String names = RaftStory.listed(clients);
-        story.premise("Nomad's leader received a heartbeat from " + names, () -> await(
-                        "a heartbeat from " + names, NEXT_HEARTBEAT.plus(SOON))
-                .untilAsserted(() -> {
-                    Duration sinceTermSeen = cluster.timeline().since(termSeenAt);
-                    assertThat(clients).allSatisfy(client -> assertThat(sinceHeartbeat(client))
-                            .isLessThan(sinceTermSeen));
-                    long before = term;
-                    rememberTerm(readTerm());
-                    assertThat(term).as("Raft term after the heartbeats").isEqualTo(before);
-                }));
-    }
-
-    private void rememberTerm(long current) {
-        term = current;
-        termSeenAt = cluster.timeline().nanos();
-    }
-
-    private Duration sinceHeartbeat(NodeSpec client) {
-        return cluster.nomad(client).agent().self().sinceHeartbeat().orElseThrow();
+        heartbeats.await(clients);
     }
 
     /**
@@ -90,7 +65,9 @@ public final class Replacement {
             awaitReplaced(step, replaced);
             return cluster.timeline().since(lostAt);
         });
-        Bound bound = awaitTerm() == term ? bySameLeader(rescheduleDelay) : byNewLeader(rescheduleDelay);
+        Bound bound = heartbeats.awaitTerm() == heartbeats.term()
+                ? bySameLeader(rescheduleDelay)
+                : byNewLeader(rescheduleDelay);
         story.measure(measurement, taken, bound);
     }
 
@@ -109,22 +86,13 @@ public final class Replacement {
 
     private boolean hasNewLeader() {
         try {
-            return readTerm() != term;
+            return heartbeats.readTerm() != heartbeats.term();
         } catch (NoAgreedLeaderException | ClientException e) {
             if (e instanceof ClientException call) {
                 call.throwIfIncompleteAnswer();
             }
             return false;
         }
-    }
-
-    private long awaitTerm() {
-        return await("a leader that all Nomad servers agree on", SOON).until(this::readTerm, any -> true);
-    }
-
-    private long readTerm() {
-        AgentSystem nomad = cluster.nomadSystem();
-        return nomad.raft(nomad.leader()).term();
     }
 
     /**

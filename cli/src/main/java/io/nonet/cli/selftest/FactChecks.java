@@ -7,11 +7,11 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.scenarios.internal.Task;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
 import java.util.List;
 

@@ -56,7 +56,7 @@ class ControlIT {
                 Trial.of(job("api", 1).file()).against(ROLLING_UPDATE).run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
-        assertThat(result.findings(Control.PASSED)).hasSize(1);
+        assertThat(result.findings("control-passed")).hasSize(1);
         assertThat(cluster.timeline().snapshot().values(JobTried.class)).isEqualTo(result.disturbances());
     }
 

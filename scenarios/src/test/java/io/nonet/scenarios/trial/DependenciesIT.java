@@ -57,7 +57,7 @@ class DependenciesIT {
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+        assertThat(result.findings("not-shown")).hasSize(1);
     }
 
     @Test
@@ -69,6 +69,6 @@ class DependenciesIT {
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+        assertThat(result.findings("not-shown")).hasSize(1);
     }
 }

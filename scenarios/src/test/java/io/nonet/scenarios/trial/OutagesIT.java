@@ -7,9 +7,9 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
-import io.nonet.scenarios.internal.SoundJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
+import io.nonet.trial.internal.control.SoundJob;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +103,7 @@ class OutagesIT {
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(result.findings(Findings.NOT_SHOWN)).hasSize(1);
+        assertThat(result.findings("not-shown")).hasSize(1);
         assertThat(cluster.consul().kv().get("stack/level").map(KeyValue::text)).contains("1");
     }
 }

@@ -1,0 +1,28 @@
+package io.nonet.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
+import com.tngtech.archunit.lang.ArchRule;
+import io.nonet.architecture.HouseRules;
+import io.nonet.scenarios.workload.JobFile;
+
+@AnalyzeClasses(
+        packages = {"io.nonet.jobs", "io.nonet.scenarios.workload", "io.nonet.scenarios.fit"},
+        importOptions = DoNotIncludeTests.class)
+class ArchitectureTest {
+    @ArchTest
+    static final ArchTests house = ArchTests.in(HouseRules.class);
+
+    @ArchTest
+    static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
+
+    @ArchTest
+    static void findsTheClasses(JavaClasses classes) {
+        assertThat(classes.contain(JobFile.class)).isTrue();
+    }
+}
