@@ -104,8 +104,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         return planned;
     }
 
-    private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+    /**
+     * Plans a job that was read before, with this cluster's version of Nomad.
+     *
+     * @throws JobFileException if the clients cannot run it
+     */
+    public static PlannedJob plan(Cluster cluster, AdaptedJob job) {
         JobFile file = job.file();
+        cluster.timeline().keepSecret(file.secrets());
         Topology topology = cluster.topology();
         Story story = new Story(cluster.timeline());
         List<String> obstacles = job.obstacles(topology);

@@ -1,0 +1,78 @@
+package io.nonet.jobs.internal.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** An object in a job's JSON, for the readers. A field that is missing is read like one that is null. */
+record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
+    Origin origin() {
+        return origins.apply(pointer);
+    }
+
+    boolean exists() {
+        return json.isObject();
+    }
+
+    /** @param path such as {@code Connect/SidecarTask} */
+    Block block(String path) {
+        return new Block(json.at("/" + path), pointer + "/" + path, origins);
+    }
+
+    /** The objects in a list, or the values of a map. */
+    List<Block> blocks(String path) {
+        Block all = block(path);
+        Stream<String> keys = all.json.isArray()
+                ? IntStream.range(0, all.json.size()).mapToObj(Integer::toString)
+                : all.json
+                        .propertyStream()
+                        .map(field -> field.getKey().replace("~", "~0").replace("/", "~1"));
+        return keys.map(all::block).filter(Block::exists).toList();
+    }
+
+    /** Empty if there is none. */
+    String text(String path) {
+        return json.at("/" + path).asText("");
+    }
+
+    /** All texts below a field. */
+    List<String> texts(String path) {
+        return texts(json.at("/" + path)).toList();
+    }
+
+    private static Stream<String> texts(JsonNode json) {
+        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Block::texts);
+    }
+
+    Optional<String> givenText(String path) {
+        return Optional.of(text(path)).filter(text -> !text.isEmpty());
+    }
+
+    Optional<Integer> number(String path) {
+        return given(path).map(JsonNode::asInt);
+    }
+
+    Optional<Duration> time(String path) {
+        return given(path).map(nanos -> Duration.ofNanos(nanos.asLong()));
+    }
+
+    Duration timeOrZero(String path) {
+        return time(path).orElse(Duration.ZERO);
+    }
+
+    Optional<Boolean> flag(String path) {
+        return given(path).map(JsonNode::asBoolean);
+    }
+
+    boolean isTrue(String path) {
+        return flag(path).orElse(false);
+    }
+
+    private Optional<JsonNode> given(String path) {
+        return Optional.of(json.at("/" + path)).filter(value -> value.isValueNode() && !value.isNull());
+    }
+}

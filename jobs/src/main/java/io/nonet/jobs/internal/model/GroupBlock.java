@@ -1,0 +1,133 @@
+package io.nonet.jobs.internal.model;
+
+import io.nonet.topology.VersionFacts;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A group of a job. Where the job has a block of the same kind, such as {@code update}, the group's includes it.
+ *
+ * @param count the number of its instances; for a system job that on each client
+ * @param mostInstances {@code max} of its block {@code scaling}
+ * @param services its own, without those of its tasks
+ * @param isSpread whether it has a block {@code spread}
+ */
+public record GroupBlock(
+        Origin origin,
+        String name,
+        int count,
+        Optional<Integer> mostInstances,
+        List<Network> networks,
+        List<Volume> volumes,
+        EphemeralDisk disk,
+        List<ServiceBlock> services,
+        List<TaskBlock> tasks,
+        Duration shutdownDelay,
+        Strategy update,
+        Strategy migrate,
+        Reschedule reschedule,
+        Disconnect disconnect,
+        boolean isSpread) {
+    public GroupBlock {
+        networks = List.copyOf(networks);
+        volumes = List.copyOf(volumes);
+        services = List.copyOf(services);
+        tasks = List.copyOf(tasks);
+    }
+
+    /** @param mode such as {@code bridge}; empty for the host's */
+    public record Network(Origin origin, String mode) {}
+
+    /** @param type {@code host} or {@code csi} */
+    public record Volume(Origin origin, String type, String source, boolean isReadOnly) {}
+
+    public record EphemeralDisk(Origin origin, boolean isSticky, boolean migrates) {
+        /** Whether Nomad tries to give the disk of an instance to its replacement. */
+        public boolean moves() {
+            return isSticky || migrates;
+        }
+    }
+
+    /** Settings that the file leaves out are empty; their defaults depend on the job's type. */
+    public record Reschedule(Origin origin, Optional<Boolean> isUnlimited, Optional<Integer> attempts) {}
+
+    /**
+     * What the group does when its client is out of reach. A time that the file leaves out is zero.
+     *
+     * @param block by the block {@code disconnect}
+     * @param older by the attributes that it replaces
+     */
+    public record Disconnect(Settings block, Settings older) {
+        public record Settings(Duration stopAfter, Duration lostAfter, boolean replaces) {
+            static final Settings NONE = new Settings(Duration.ZERO, Duration.ZERO, true);
+        }
+
+        /** The settings that this version of Nomad goes by. */
+        public Settings on(String nomad) {
+            Settings first = VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad) ? block : Settings.NONE;
+            Settings second = VersionFacts.IGNORES_OLD_DISCONNECT.holdsFor(nomad) ? Settings.NONE : older;
+            return new Settings(
+                    first.stopAfter.isZero() ? second.stopAfter : first.stopAfter,
+                    first.lostAfter.isZero() ? second.lostAfter : first.lostAfter,
+                    first.replaces && second.replaces);
+        }
+    }
+
+    /** Its own services, and then those of its tasks. */
+    public List<ServiceBlock> allServices() {
+        return servicesWith(any -> true);
+    }
+
+    /** Those that stay for as long as their allocation runs, in Consul or in Nomad. */
+    public List<ServiceBlock> lastingServices() {
+        return servicesWith(TaskBlock::lasts);
+    }
+
+    private List<ServiceBlock> servicesWith(Predicate<TaskBlock> which) {
+        return Stream.concat(services.stream(), tasks.stream().filter(which).flatMap(task -> task.services().stream()))
+                .toList();
+    }
+
+    /** The sidecars and gateways that Nomad adds to it. */
+    public List<ProxyBlock> proxies() {
+        return services.stream().flatMap(service -> service.proxy().stream()).toList();
+    }
+
+    public List<TemplateBlock> templates() {
+        return tasks.stream().flatMap(task -> task.templates().stream()).toList();
+    }
+
+    /** The services that its proxies and tasks look up by a fixed name. */
+    public Set<Lookup> lookups() {
+        return Stream.concat(
+                        proxies().stream().flatMap(proxy -> proxy.lookups().stream()),
+                        tasks.stream().flatMap(task -> task.lookups().stream()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    public boolean isInBridge() {
+        return networks.stream().anyMatch(network -> network.mode().equals("bridge"));
+    }
+
+    /** Whether one of its tasks or proxies runs with this driver. */
+    public boolean uses(String driver) {
+        return tasks.stream().anyMatch(task -> task.driver().equals(driver))
+                || (driver.equals("docker") && proxies().stream().anyMatch(ProxyBlock::runsInDocker));
+    }
+
+    public boolean usesVault() {
+        return tasks.stream().anyMatch(TaskBlock::usesVault);
+    }
+
+    /** Whether it or one of its tasks has a {@code shutdown_delay}. */
+    public boolean delaysShutdown() {
+        return !shutdownDelay.isZero()
+                || tasks.stream().anyMatch(task -> !task.shutdownDelay().isZero());
+    }
+}

@@ -1,0 +1,10 @@
+package io.nonet.jobs.internal.model;
+
+/**
+ * Where a block is.
+ *
+ * @param pointer its place in the job's JSON, such as {@code /TaskGroups/0/Tasks/1}
+ * @param file the name of the job's file; empty if the job has none
+ * @param line where the block begins, or else the block around it; 0 if that is not known
+ */
+public record Origin(String pointer, String file, int line) {}

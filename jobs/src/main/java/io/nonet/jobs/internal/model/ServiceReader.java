@@ -1,0 +1,185 @@
+package io.nonet.jobs.internal.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.jobs.internal.values.Hidden;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Reads the services of one group, with their checks and proxies.
+ *
+ * @param jobName for the names of services
+ */
+record ServiceReader(String jobId, String jobName, String group) {
+    /** How late a script's result may be: {@code ttlCheckBuffer} in {@code command/agent/consul/service_client.go} of Nomad 1.4.3. */
+    private static final Duration SCRIPT_DELAY = Duration.ofSeconds(31);
+
+    /** @param owner the group, or the task of this name */
+    List<ServiceBlock> of(Block owner, Optional<String> task) {
+        return owner.blocks("Services").stream()
+                .map(service -> service(service, task))
+                .toList();
+    }
+
+    private ServiceBlock service(Block service, Optional<String> task) {
+        Optional<ProxyBlock.Kind> kind = Stream.of(ProxyBlock.Kind.values())
+                .filter(one -> settings(service, one).exists())
+                .findFirst();
+        String given = service.text("Name");
+        // In the mesh the servers replace these, too.
+        String name = name(
+                kind.isEmpty()
+                        ? given
+                        : given.replace("${NOMAD_JOB_NAME}", jobName).replace("${NOMAD_GROUP_NAME}", group),
+                task);
+        return new ServiceBlock(
+                service.origin(),
+                jobId,
+                group,
+                task,
+                name,
+                service.givenText("PortLabel")
+                        .or(() ->
+                                kind.filter(ProxyBlock.Kind.TERMINATING::equals).map(one -> label(one, name)))
+                        .orElse(""),
+                service.text("Provider").equals("nomad"),
+                Hidden.of(service.texts("Tags")),
+                service.blocks("Checks").stream()
+                        .map(check -> check(check, service, name))
+                        .toList(),
+                kind.map(one -> proxy(one, service, name)));
+    }
+
+    /** By {@code Service.Canonicalize} in {@code api/services.go} and {@code nomad/structs/services.go} of Nomad 1.4.3. */
+    private String name(String given, Optional<String> task) {
+        if (given.isEmpty()) {
+            return jobName + "-" + group + task.map(own -> "-" + own).orElse("");
+        }
+        String owner = task.orElse("group");
+        return given.replace("${JOB}", jobName)
+                .replace("${TASKGROUP}", group)
+                .replace("${TASK}", owner)
+                .replace("${BASE}", jobName + "-" + group + "-" + owner);
+    }
+
+    private static CheckBlock check(Block check, Block service, String serviceName) {
+        String type = check.text("Type");
+        Duration cycle = check.timeOrZero("Interval").plus(check.timeOrZero("Timeout"));
+        // Consul's StatusHandler reports it as critical after this number of failures; 0 means the first.
+        Duration toCritical = cycle.multipliedBy(
+                Math.max(1, check.number("FailuresBeforeCritical").orElse(0)));
+        Map<String, List<String>> headers = new TreeMap<>();
+        check.json()
+                .path("Header")
+                .forEachEntry((header, values) -> headers.put(
+                        header, values.valueStream().map(JsonNode::asText).toList()));
+        return new CheckBlock(
+                check.origin(),
+                // ServiceCheck.Canonicalize in api/services.go of Nomad 1.4.3.
+                check.givenText("Name").orElse("service: \"" + serviceName + "\" check"),
+                type,
+                check.text("PortLabel"),
+                type.equals("grpc")
+                        ? check.isTrue("GRPCUseTLS")
+                        : check.text("Protocol").equals("https"),
+                check.isTrue("Expose"),
+                check.givenText("OnUpdate").orElse(service.text("OnUpdate")),
+                cycle,
+                type.equals("script") ? toCritical.plus(SCRIPT_DELAY) : toCritical,
+                check.number("CheckRestart/Limit").or(() -> service.number("CheckRestart/Limit")),
+                Hidden.of(new CheckBlock.Request(
+                        check.text("Method"),
+                        check.text(type.equals("grpc") ? "GRPCService" : "Path"),
+                        Collections.unmodifiableMap(headers),
+                        check.text("Body"),
+                        check.text("TLSServerName"))));
+    }
+
+    private static Block settings(Block service, ProxyBlock.Kind kind) {
+        return service.block(
+                switch (kind) {
+                    case PROXY -> "Connect/SidecarService";
+                    case INGRESS -> "Connect/Gateway/Ingress";
+                    case TERMINATING -> "Connect/Gateway/Terminating";
+                    case MESH -> "Connect/Gateway/Mesh";
+                });
+    }
+
+    /** The name that Nomad gives a proxy's task and its port. */
+    private static String label(ProxyBlock.Kind kind, String serviceName) {
+        return "connect-" + kind.name().toLowerCase(Locale.ROOT) + "-" + serviceName;
+    }
+
+    private static ProxyBlock proxy(ProxyBlock.Kind kind, Block service, String serviceName) {
+        Block settings = settings(service, kind);
+        Block task = service.block("Connect/SidecarTask");
+        List<ProxyBlock.Route> listeners = listeners(settings);
+        boolean hasOnePort =
+                listeners.stream().map(ProxyBlock.Route::port).distinct().count() == 1;
+        return new ProxyBlock(
+                settings.origin(),
+                kind,
+                task.givenText("Name").orElse(label(kind, serviceName)),
+                task.text("Driver").matches("|docker"),
+                Stream.concat(
+                                settings.blocks("Proxy/Upstreams").stream().map(ServiceReader::upstream),
+                                listeners.stream())
+                        .toList(),
+                listeners.stream()
+                        .filter(route -> route.isPlain()
+                                && (hasOnePort || service.text("PortLabel").equals(Integer.toString(route.port()))))
+                        .findFirst(),
+                settings.blocks("Services").stream()
+                        .map(linked -> linked.text("Name"))
+                        .filter(ServiceReader::isName)
+                        .toList(),
+                Stream.of("LocalServicePort", "LocalPathPort")
+                        .flatMap(field -> settings.json().findValuesAsText(field).stream())
+                        .filter(port -> port.matches("[1-9]\\d*"))
+                        .toList(),
+                settings.givenText("Proxy/Config/protocol").orElse("tcp"));
+    }
+
+    private static ProxyBlock.Route upstream(Block upstream) {
+        String name = upstream.text("DestinationName");
+        int port = upstream.number("LocalBindPort").orElse(0);
+        String bound = upstream.text("LocalBindAddress");
+        return new ProxyBlock.Route(
+                name,
+                bound.matches("127(\\.\\d+){3}") ? bound : "127.0.0.1",
+                port,
+                name,
+                false,
+                upstream.text("Datacenter"),
+                isName(name)
+                        && port > 0
+                        && upstream.text("DestinationPeer").isEmpty()
+                        && upstream.text("DestinationType").matches("|service"));
+    }
+
+    private static List<ProxyBlock.Route> listeners(Block gateway) {
+        return gateway.blocks("Listeners").stream()
+                .flatMap(listener -> listener.blocks("Services").stream()
+                        .map(target -> new ProxyBlock.Route(
+                                target.text("Name"),
+                                "127.0.0.1",
+                                listener.number("Port").orElse(0),
+                                target.givenText("Hosts/0")
+                                        .orElse(target.text("Name") + ".ingress.consul")
+                                        .replace("*", "any"),
+                                gateway.isTrue("TLS/Enabled"),
+                                "",
+                                isName(target.text("Name")))))
+                .toList();
+    }
+
+    private static boolean isName(String name) {
+        return name.matches("\\w[\\w.-]*");
+    }
+}

@@ -1,0 +1,37 @@
+package io.nonet.jobs.internal.model;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A block {@code update} or {@code migrate}. Settings that the file leaves out are empty.
+ *
+ * @param isGiven whether the file has such a block
+ */
+public record Strategy(
+        Origin origin,
+        boolean isGiven,
+        Optional<Integer> maxParallel,
+        Optional<String> healthCheck,
+        Optional<Duration> minHealthyTime,
+        Optional<Duration> healthyDeadline,
+        Optional<Duration> stagger,
+        Optional<Integer> canary) {
+    /** This block of a group, with the settings that only its job's has. */
+    Strategy or(Strategy ofJob) {
+        return new Strategy(
+                isGiven || !ofJob.isGiven ? origin : ofJob.origin,
+                isGiven || ofJob.isGiven,
+                maxParallel.or(ofJob::maxParallel),
+                healthCheck.or(ofJob::healthCheck),
+                minHealthyTime.or(ofJob::minHealthyTime),
+                healthyDeadline.or(ofJob::healthyDeadline),
+                stagger.or(ofJob::stagger),
+                canary.or(ofJob::canary));
+    }
+
+    /** Whether instances may stop before new ones are healthy: several at once, or new ones without a check. */
+    public boolean stopsEarly() {
+        return maxParallel.orElse(1) != 1 || healthCheck.equals(Optional.of("task_states"));
+    }
+}

@@ -1,0 +1,53 @@
+package io.nonet.jobs.internal.model;
+
+import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.scenarios.workload.internal.SecretRead;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A template of a task.
+ *
+ * @param changeMode {@code restart}, {@code signal}, {@code script} or {@code noop}
+ * @param isEnvironment whether it sets the task's variables
+ * @param isOnce whether Nomad renders it only at the start
+ * @param longestDelay from a change to telling the task: its {@code splay} and its least {@code wait}
+ * @param calls what it asks Consul, Nomad and Vault for, in its order
+ * @param secrets the calls of Vault, with what it takes from their answers
+ */
+public record TemplateBlock(
+        Origin origin,
+        String destination,
+        String changeMode,
+        String changeSignal,
+        boolean isEnvironment,
+        boolean isOnce,
+        Duration longestDelay,
+        List<TemplateCall> calls,
+        Hidden<List<SecretRead>> secrets) {
+    public TemplateBlock {
+        calls = List.copyOf(calls);
+    }
+
+    /** Whether Nomad tells the task of a change. */
+    public boolean tellsItsTask() {
+        return !changeMode.equals("noop");
+    }
+
+    /** Its calls that read this kind of data. */
+    public List<TemplateCall> callsOf(TemplateCall.Source... sources) {
+        return calls.stream()
+                .filter(call -> List.of(sources).contains(call.source()))
+                .toList();
+    }
+
+    /** The services that it looks up by a fixed name. */
+    public List<Lookup> lookups() {
+        return callsOf(TemplateCall.Source.CONSUL_SERVICE, TemplateCall.Source.NOMAD_SERVICE).stream()
+                .filter(call -> !call.isComputed())
+                .map(call -> new Lookup(call.path(), call.source() == TemplateCall.Source.NOMAD_SERVICE))
+                .distinct()
+                .toList();
+    }
+}
