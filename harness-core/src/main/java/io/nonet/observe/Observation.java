@@ -746,6 +746,19 @@ public sealed interface Observation {
     }
 
     /**
+     * {@code round-recorded}: all that a trial saw during one disturbance, from which its {@link JobTried} results follow.
+     *
+     * @param round as plain Java values. Only Nonet's own verdict reads it, so its fields may change in any release
+     */
+    @JsonTypeName("round-recorded")
+    record RoundRecorded(String disturbance, Map<String, Object> round) implements Observation {
+        public RoundRecorded {
+            requireNonNull(disturbance, "disturbance");
+            round = Collections.unmodifiableMap(new LinkedHashMap<>(round));
+        }
+    }
+
+    /**
      * {@code fault}: a fault has reached another stage.
      *
      * @param id the same at all stages of one fault, unique in the run

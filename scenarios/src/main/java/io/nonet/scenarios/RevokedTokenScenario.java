@@ -23,7 +23,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.internal.TokenNames;
-import io.nonet.trial.internal.control.SoundJob;
+import io.nonet.trial.internal.run.SoundJob;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

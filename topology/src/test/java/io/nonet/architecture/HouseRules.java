@@ -32,7 +32,12 @@ public final class HouseRules {
             // The components are part of a topology. They have their own package only because they are not promised.
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal"));
+                    JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal"))
+            // The same for a trial: its public types lead to its parts, which take the public values, such as a
+            // disturbance.
+            .ignoreDependency(
+                    JavaClass.Predicates.resideInAPackage("io.nonet.scenarios.trial"),
+                    JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
 
     @ArchTest
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));

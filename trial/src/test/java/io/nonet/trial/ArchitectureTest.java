@@ -1,7 +1,9 @@
 package io.nonet.trial;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -9,7 +11,10 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Trial;
+import io.nonet.scenarios.workload.RunningJob;
 
 @AnalyzeClasses(
         packages = {"io.nonet.trial", "io.nonet.scenarios.trial"},
@@ -20,6 +25,21 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
+
+    /** So a saved round can be judged again in milliseconds. */
+    @ArchTest
+    static final ArchRule verdictsNeedNoCluster = noClasses()
+            .that()
+            .resideInAnyPackage("..internal.verdict", "..internal.advice")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
+                            "io.nonet.cluster..",
+                            "io.nonet.chaos..",
+                            "..internal.jobs",
+                            "..internal.observe",
+                            "..internal.traffic",
+                            "..internal.disturb")
+                    .or(JavaClass.Predicates.belongToAnyOf(RunningJob.class, Timeline.class, Hidden.class)));
 
     @ArchTest
     static void findsTheClasses(JavaClasses classes) {

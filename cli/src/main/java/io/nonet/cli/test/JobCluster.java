@@ -58,23 +58,31 @@ final class JobCluster extends CommandOptions {
     }
 
     /**
-     * The cluster that fits the jobs, or the user's with Vault and Connect if they need those. Prints what it assumes.
+     * Has Nomad parse the files, on a machine that belongs to no cluster.
      *
-     * @param withBatchJobs whether these run, too
-     * @throws JobFileException if a file is wrong, or its job cannot run
+     * @throws JobFileException if a file is wrong
      */
-    FittedCluster choose(
-            CliContext context, TopologyOptions options, Topology base, List<JobFile> files, boolean withBatchJobs) {
-        boolean choosesClients = options.leavesClientsOpen(context);
-        if (!choosesClients) {
+    List<AdaptedJob> read(CliContext context, TopologyOptions options, Topology base, List<JobFile> files) {
+        if (!options.leavesClientsOpen(context)) {
             requireNoOptions("with a topology file of your own");
         }
-        List<AdaptedJob> jobs;
         try (LoneMachine lone = start(context, base)) {
-            jobs = JobFile.together(files).stream()
+            return JobFile.together(files).stream()
                     .map(file -> read(file, lone.machine(), base))
                     .toList();
         }
+    }
+
+    /**
+     * The cluster that fits the jobs, or the user's with Vault and Connect if they need those. Prints what it assumes.
+     *
+     * @param withBatchJobs whether these run, too
+     * @throws JobFileException if a job cannot run
+     */
+    FittedCluster choose(
+            CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
+        boolean choosesClients = options.leavesClientsOpen(context);
+        List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
         List<AdaptedJob> running = jobs.stream()
                 .filter(job -> withBatchJobs || !job.spec().type().endsWith("batch"))
                 .toList();

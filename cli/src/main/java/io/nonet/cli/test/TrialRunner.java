@@ -2,8 +2,6 @@ package io.nonet.cli.test;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.client.ClientException;
-import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
@@ -11,9 +9,10 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
-import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.TrialOptions;
+import io.nonet.trial.internal.run.TrialRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,7 @@ record TrialRunner(
     record Ended(TrialResult result, int exitCode, List<Path> folders) {}
 
     /** Returns once all launched clusters are removed. */
-    Ended run(Trial trial) {
+    Ended run(TrialOptions trial) {
         RunProgress progress = new RunProgress(context.terminal());
         progress.say("nonet try (seed " + seed + ")");
         return TestInterrupt.guard(context, cluster, progress, () -> {
@@ -62,8 +61,8 @@ record TrialRunner(
     private static void close(ClusterRun run, RunProgress progress) {
         try {
             run.close();
-        } catch (ClientException | MachineException e) {
-            progress.say("nonet: the cluster was not cleaned up: " + e.getMessage());
+        } catch (RuntimeException e) {
+            progress.say("nonet: the cluster was not cleaned up: " + Story.reason(e));
         }
     }
 
@@ -75,13 +74,13 @@ record TrialRunner(
         return run;
     }
 
-    private Ended run(Trial trial, List<ClusterRun> runs) {
+    private Ended run(TrialOptions trial, List<ClusterRun> runs) {
         TrialResult result;
         int code;
         try {
             // A running cluster knows the thread that uses it, to interrupt it.
-            result = trial.run(
-                    runs.size() == 1 ? List.of(runs.get(0).borrow()) : Parallel.map(runs, ClusterRun::borrow));
+            result = TrialRun.run(
+                    trial, runs.size() == 1 ? List.of(runs.get(0).borrow()) : Parallel.map(runs, ClusterRun::borrow));
             code = ExitCode.of(result.verdict());
         } catch (RuntimeException e) {
             if (ExitCode.of(e) == ExitCode.INTERNAL) {

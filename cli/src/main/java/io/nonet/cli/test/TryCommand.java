@@ -6,21 +6,20 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.TopologyOptions;
-import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cli.test.TrialRunner.Ended;
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.ScenarioDescription;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.Balancer;
-import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
-import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.Selection;
+import io.nonet.trial.internal.run.TrialOptions;
+import io.nonet.trial.internal.run.TrialPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +56,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet try web.nomad --cluster nonet --json | jq .disturbances"
         })
 public final class TryCommand extends CliCommand {
-    private static final String SCENARIO = "survival";
+
     /** Each has nine containers. */
     private static final int MOST_CLUSTERS = 8;
     /** Random seeds are below this limit, so that they are easy to type. */
@@ -152,7 +151,7 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        List<Disturbance> asked = Disturbance.chosen(against);
+        Selection selection = Selection.parse(against);
         if (settings.hasStandIns()) {
             options.goOffline();
         }
@@ -161,26 +160,25 @@ public final class TryCommand extends CliCommand {
         }
         long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
         // Reads all files, to find errors before a cluster is launched.
-        List<JobFile> jobs = JobPaths.expand(context.workingDirectory(), files).stream()
-                .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
-                .toList();
-        Trial trial = trial(jobs, asked).seed(seed);
+        List<Path> paths = JobPaths.expand(context.workingDirectory(), files);
+        TrialOptions trial = trial(paths, selection);
+        trial.seed = seed;
         Topology base = topology();
-        List<Disturbance> disturbances = possible(base, asked);
-        trial.against(disturbances);
+        TrialPlan plan = plan(base, selection);
         FittedCluster fitted;
         try {
-            fitted = fit(base, jobs, asked.isEmpty());
+            fitted = fit(base, trial);
         } catch (JobFileException e) {
             TrialResult refused = new TrialResult(Verdict.INCONCLUSIVE, Story.reason(e), List.of(), List.of());
-            return print(refused, new TryOutput.Setting(List.of(), asked.isEmpty()), Optional.empty(), ExitCode.USAGE);
+            return print(
+                    refused, new TryOutput.Setting(List.of(), trial.onlyStarts()), Optional.empty(), ExitCode.USAGE);
         }
         Topology topology = fitted.topology();
         if (through == Balancer.TRAEFIK) {
             var unused = context.engine().get().prepareTraefik(terminal::say);
         }
         ScenarioSettings.logNoFailures();
-        int clusters = Math.max(1, Math.min(parallel, disturbances.size()));
+        int clusters = Math.max(1, Math.min(parallel, plan.runs().size()));
         int processors = Runtime.getRuntime().availableProcessors();
         if (clusters > processors) {
             warn(List.of(clusters + " clusters on " + HumanText.count(processors, "processor")
@@ -194,7 +192,8 @@ public final class TryCommand extends CliCommand {
                 .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
                         .filter(Files::exists)
                         .orElse(index));
-        return print(ended.result(), new TryOutput.Setting(fitted.assumed(), asked.isEmpty()), page, ended.exitCode());
+        return print(
+                ended.result(), new TryOutput.Setting(fitted.assumed(), trial.onlyStarts()), page, ended.exitCode());
     }
 
     private int dryRun() {
@@ -207,12 +206,14 @@ public final class TryCommand extends CliCommand {
         return new DryRunner(context, settings, options, jobCluster).run(files, base, json);
     }
 
-    private FittedCluster fit(Topology base, List<JobFile> jobs, boolean withBatchJobs) {
+    private FittedCluster fit(Topology base, TrialOptions trial) {
         if (settings.cluster().isPresent()) {
             return new FittedCluster(base, List.of(), List.of());
         }
         context.buildNonDefaultImages(base);
-        return jobCluster.choose(context, options, base, jobs, withBatchJobs);
+        List<AdaptedJob> jobs = jobCluster.read(context, options, base, trial.files);
+        trial.read = Optional.of(jobs);
+        return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
     }
 
     private int print(TrialResult result, TryOutput.Setting setting, Optional<Path> page, int exitCode) {
@@ -230,26 +231,29 @@ public final class TryCommand extends CliCommand {
         return exitCode;
     }
 
-    private Trial trial(List<JobFile> jobs, List<Disturbance> asked) {
-        if (asked.isEmpty() && (check != null || !requests.isEmpty())) {
-            throw wrong((check == null ? "--request" : "--check")
-                    + ": expected with a disturbance, since --against none only starts the jobs");
-        }
-        List<ServiceRequest> parsed = requests.stream().map(this::request).toList();
-        Trial trial = Trial.of(jobs);
-        parsed.forEach(trial::request);
-        if (through != null && asked.isEmpty()) {
-            throw wrong("--through: expected with a disturbance, since --against none sends no requests");
-        }
-        Optional.ofNullable(through).ifPresent(trial::through);
-        Optional.ofNullable(service).ifPresent(trial::service);
+    private TrialOptions trial(List<Path> paths, Selection selection) {
+        TrialOptions trial = new TrialOptions(paths.stream()
+                .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
+                .toList());
+        trial.foundInFolder = paths.stream()
+                .filter(path ->
+                        files.stream().map(context.workingDirectory()::resolve).noneMatch(path::equals))
+                .map(Path::toString)
+                .collect(Collectors.toSet());
+        trial.selection = selection;
+        requests.forEach(text -> trial.requests.add(request(text)));
+        trial.through = Optional.ofNullable(through);
+        trial.service = Optional.ofNullable(service);
+        trial.check = Optional.ofNullable(check).map(command -> new UserCheck(context, command));
         Optional.ofNullable(requestTimeout).ifPresent(trial::requestTimeout);
         Optional.ofNullable(maxOutage).ifPresent(trial::maxOutage);
         Optional.ofNullable(hold).ifPresent(trial::hold);
+        trial.idleOptions().stream().findFirst().ifPresent(option -> {
+            throw wrong(option + ": expected with a disturbance, since --against none only starts the jobs");
+        });
         if (check != null && check.isBlank()) {
             throw wrong("--check: expected a command, found none");
         }
-        Optional.ofNullable(check).ifPresent(command -> trial.check(new UserCheck(context, command)));
         return trial;
     }
 
@@ -268,10 +272,10 @@ public final class TryCommand extends CliCommand {
         if (parallel < 1 || parallel > MOST_CLUSTERS) {
             throw wrong("--parallel: expected a number from 1 to " + MOST_CLUSTERS + ", found " + parallel);
         }
-        ScenarioDescription scenario = ShippedScenarios.find().named(SCENARIO).orElseThrow();
+
         Optional<String> cluster = settings.cluster();
         if (cluster.isEmpty()) {
-            return options.temporary(scenario.topology().name(), context);
+            return options.temporary(Topology.nineNodes().name(), context);
         }
         options.requireAtMostOfflineWith("--cluster");
         jobCluster.requireNoOptions("with --cluster");
@@ -285,31 +289,23 @@ public final class TryCommand extends CliCommand {
     }
 
     /**
-     * The disturbances for which there are enough nodes. A lack would show only after minutes, and look like the fault of the job. A layout
-     * or a running cluster leaves out those that the user has not named; all other lacks are errors.
+     * What the nodes allow. A layout or a running cluster skips the disturbances that it has too few for, unless the user has named them.
+     * All other lacks are errors, which need no launch to show.
      */
-    private List<Disturbance> possible(Topology topology, List<Disturbance> asked) {
+    private TrialPlan plan(Topology topology, Selection selection) {
         boolean isLayout = settings.cluster().isPresent() || options.choosesLayout(context);
         String source = isLayout ? "the cluster" : options.fileName(context).orElse("the topology");
         if (topology.nomadClients().isEmpty()) {
             throw wrong(source
                     + " has no Nomad client to run a job on. Raise nomad-clients, or use --no-config for nine nodes.");
         }
-        List<Disturbance> possible =
-                asked.stream().filter(one -> one.lackIn(topology).isEmpty()).toList();
-        String problems = asked.stream()
-                .flatMap(one -> one.lackIn(topology).map(nodes -> one.label() + " needs " + nodes).stream())
-                .collect(Collectors.joining(", "));
-        if (problems.isEmpty()) {
-            return possible;
-        }
-        if (!isLayout || !List.of("", "all").contains(against.strip())) {
-            throw wrong(source + " has too few nodes: " + problems
+        TrialPlan plan = TrialPlan.of(selection, topology);
+        if (plan.skips().stream().anyMatch(skip -> skip.isNamed() || !isLayout)) {
+            throw wrong(source + " has too few nodes: " + plan.lacks().orElseThrow()
                     + ".\n  Add nodes, choose other disturbances with --against, or use "
                     + (isLayout ? "--layout nine." : "--no-config for nine nodes."));
         }
-        warn(List.of("Left out, since the cluster has too few nodes: " + problems + "."));
-        return possible;
+        return plan;
     }
 
     /** The command line for the run file. An ellipsis replaces values that may be secret. */

@@ -11,15 +11,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import okhttp3.Response;
 
 /**
  * An HTTP proxy through which the host reaches every address in the cluster's network. It runs in a container beside the cluster, or on the
  * first Consul server where containers beside it are not supported.
  *
- * <p>It opens a connection for each request, and tries once. It answers 502 or 504 if the service does not answer; {@link #reason} tells
- * these from the same answers of the service itself, so clients get the errors that they would get on that network.
+ * <p>It opens a connection for each request, and tries once. It answers 502 or 504 if the service does not answer; the header
+ * {@code X-Nonet-Answered-After: -} tells these from the same answers of the service itself, so clients get the errors that they would get on that network.
+ *
+ * @deprecated use {@link ServiceTraffic#discovering}, or the addresses that a trial gives its check
  */
+@Deprecated
 public final class ForwardProxy implements AutoCloseable {
     private static final int PORT = 3128;
     /** Numbers of the running proxies. Each takes the lowest free number, so it replaces one that an earlier process left behind. */
@@ -80,14 +82,6 @@ public final class ForwardProxy implements AutoCloseable {
             container.close();
             throw e;
         }
-    }
-
-    /** Why a request failed: the status of the service's answer, or that the service did not answer. */
-    static String reason(Response answer) {
-        if (!"-".equals(answer.header(ANSWERED_AFTER))) {
-            return Integer.toString(answer.code());
-        }
-        return answer.code() == 504 ? "timeout" : "connection refused or closed";
     }
 
     /** The proxy's address on the host. */

@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
 import io.nonet.scenarios.workload.internal.JobService;
@@ -18,7 +19,7 @@ import java.util.concurrent.Executors;
 public final class LongRequests implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final ForwardProxy proxy;
+    private final Relay relay;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<CompletableFuture<Ended>> requests = new ArrayList<>();
 
@@ -30,8 +31,8 @@ public final class LongRequests implements AutoCloseable {
      */
     public record Ended(String allocation, Answered answer, Instant at) {}
 
-    private LongRequests(ForwardProxy proxy) {
-        this.proxy = proxy;
+    private LongRequests(Relay relay) {
+        this.relay = relay;
     }
 
     /**
@@ -41,7 +42,7 @@ public final class LongRequests implements AutoCloseable {
      * @param path the path to request from each
      */
     public static LongRequests begin(Cluster cluster, List<ServiceInstance> passing, String path) {
-        LongRequests requests = new LongRequests(ForwardProxy.start(cluster));
+        LongRequests requests = new LongRequests(Relay.start(cluster));
         try {
             passing.forEach(instance -> requests.send(cluster.timeline(), instance, path));
             return requests;
@@ -53,7 +54,7 @@ public final class LongRequests implements AutoCloseable {
 
     private void send(Timeline timeline, ServiceInstance instance, String path) {
         Target target = Target.of(instance, path);
-        ServiceClient client = new ServiceClient(() -> Optional.of(target), proxy.address(), TIMEOUT);
+        ServiceClient client = new ServiceClient(() -> Optional.of(target), Optional.of(relay), TIMEOUT);
         String allocation = JobService.allocationId(instance.service().id()).orElseThrow();
         requests.add(CompletableFuture.supplyAsync(
                 () -> {
@@ -74,6 +75,6 @@ public final class LongRequests implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        proxy.close();
+        relay.close();
     }
 }

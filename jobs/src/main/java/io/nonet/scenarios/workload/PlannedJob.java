@@ -105,11 +105,13 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     /**
-     * Plans a job that was read before, with this cluster's version of Nomad.
-     *
-     * @throws JobFileException if the clients cannot run it
+     * The same as {@link #planWork(Cluster, JobFile)} for a job that was read before, with this cluster's version of Nomad.
      */
-    public static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+    public static PlannedJob planWork(Cluster cluster, AdaptedJob job) {
+        return requireAllocations(job.file(), plan(cluster, job));
+    }
+
+    private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
         JobFile file = job.file();
         cluster.timeline().keepSecret(file.secrets());
         Topology topology = cluster.topology();

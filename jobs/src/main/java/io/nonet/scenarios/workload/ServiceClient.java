@@ -3,19 +3,20 @@ package io.nonet.scenarios.workload;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.internal.relay.Relay;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.net.SocketFactory;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 
 /**
- * One client of a service, which sends one request after the other and never repeats one. It keeps its connections, and shares them with no
+ * One client of a service, which sends one request after the other and never repeats one. It shares its connections with no
  * other client: a shared connection may stay idle until the server closes it, and the next request on it would fail through no fault of the
  * service.
  */
@@ -24,16 +25,20 @@ final class ServiceClient {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
     private final OkHttpClient http;
+    private final boolean isRelayed;
     private final Supplier<Optional<Target>> nextTarget;
 
     /**
      * @param nextTarget where to send the next request; empty if there is no instance
+     * @param relay to the cluster's network, where each request gets a new connection; empty for an address of this computer
      * @param timeout for each answer
      */
-    ServiceClient(Supplier<Optional<Target>> nextTarget, Proxy proxy, Duration timeout) {
+    ServiceClient(Supplier<Optional<Target>> nextTarget, Optional<Relay> relay, Duration timeout) {
+        this.isRelayed = relay.isPresent();
         this.nextTarget = nextTarget;
         this.http = new OkHttpClient.Builder()
-                .proxy(proxy)
+                .proxy(Proxy.NO_PROXY)
+                .socketFactory(relay.map(Relay::sockets).orElseGet(SocketFactory::getDefault))
                 .callTimeout(timeout)
                 .readTimeout(timeout)
                 .retryOnConnectionFailure(false)
@@ -47,18 +52,19 @@ final class ServiceClient {
         }
         String body = "";
         Optional<String> error = Optional.empty();
-        Request get = new Request.Builder().url(target.get().url()).build();
+        Request get = new Request.Builder()
+                .url(target.get().url())
+                .header("Connection", isRelayed ? "close" : "Keep-Alive")
+                .build();
         try (var response = http.newCall(get).execute()) {
             String read = response.body().string();
             if (response.isSuccessful()) {
                 body = read;
             } else {
-                error = Optional.of(ForwardProxy.reason(response));
+                error = Optional.of(Integer.toString(response.code()));
             }
-        } catch (InterruptedIOException e) {
-            error = Optional.of("timeout");
         } catch (IOException e) {
-            error = Optional.of("connection: " + e.getMessage());
+            error = Optional.of(Relay.reason(e));
         }
         return new Answered(target.get().name(), start, Duration.ofNanos(nanos.getAsLong() - start), body, error);
     }

@@ -6,11 +6,11 @@ import static io.nonet.scenarios.workload.Polling.await;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Observation.Request;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,7 +36,7 @@ public final class ServiceTraffic implements AutoCloseable {
 
     private final String service;
     private final Timeline timeline;
-    /** Stops the proxy, and the search for instances. */
+    /** Stops the relay, and the search for instances. */
     private final Runnable stopDiscovery;
 
     private final RepeatedWork sending;
@@ -59,14 +59,14 @@ public final class ServiceTraffic implements AutoCloseable {
     private ServiceTraffic(
             String service,
             Supplier<Optional<Target>> nextTarget,
-            Proxy proxy,
+            Optional<Relay> relay,
             Timeline timeline,
             Runnable stopDiscovery) {
         this(
                 service,
                 timeline,
                 PAUSE,
-                Stream.generate(() -> new ServiceClient(nextTarget, proxy, ServiceClient.CALL_TIMEOUT))
+                Stream.generate(() -> new ServiceClient(nextTarget, relay, ServiceClient.CALL_TIMEOUT))
                         .limit(CLIENTS)
                         .<Client>map(client -> start -> client.request(start, timeline::nanos))
                         .toList(),
@@ -109,7 +109,7 @@ public final class ServiceTraffic implements AutoCloseable {
      * @param path the path to request, such as {@code /health}
      */
     public static ServiceTraffic discovering(Cluster cluster, String service, String path) {
-        ForwardProxy proxy = ForwardProxy.start(cluster);
+        Relay relay = Relay.start(cluster);
         try {
             Instances instances = Instances.follow(cluster.consul(), service, cluster.timeline());
             AtomicLong turn = new AtomicLong();
@@ -119,13 +119,13 @@ public final class ServiceTraffic implements AutoCloseable {
                         ? Optional.empty()
                         : Optional.of(Target.of(passing.get((int) (turn.getAndIncrement() % passing.size())), path));
             };
-            return new ServiceTraffic(service, nextTarget, proxy.address(), cluster.timeline(), () -> {
-                try (proxy) {
+            return new ServiceTraffic(service, nextTarget, Optional.of(relay), cluster.timeline(), () -> {
+                try (relay) {
                     instances.close();
                 }
             });
         } catch (RuntimeException | Error e) {
-            proxy.close();
+            relay.close();
             throw e;
         }
     }
@@ -133,7 +133,7 @@ public final class ServiceTraffic implements AutoCloseable {
     /** Clients of a load balancer at this address of the host, such as {@code http://127.0.0.1:32768/}. */
     public static ServiceTraffic at(URI loadBalancer, String service, Timeline timeline) {
         Target target = new Target(loadBalancer.getAuthority(), loadBalancer.toString());
-        return new ServiceTraffic(service, () -> Optional.of(target), Proxy.NO_PROXY, timeline, () -> {});
+        return new ServiceTraffic(service, () -> Optional.of(target), Optional.empty(), timeline, () -> {});
     }
 
     private void send(String name, Client client) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation")
 class ForwardProxyTest {
     private final Set<Integer> used = new HashSet<>();
 

@@ -5,21 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.ServiceClient.Target;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceClientTest {
     private final List<Integer> clientPorts = new CopyOnWriteArrayList<>();
@@ -71,17 +69,25 @@ class ServiceClientTest {
         assertThat(Target.of(instance, "health").url()).isEqualTo("http://10.64.0.18:8080/health");
     }
 
-    @ParameterizedTest
-    @CsvSource({"502, -, connection refused or closed", "504, -, timeout", "502, 0.001, 502", "503, , 503"})
-    void tellsTheServicesErrorsFromTheProxys(int status, @Nullable String answeredAfter, String error) {
+    @Test
+    void throughTheRelayEachRequestHasItsOwnConnectionAndErrorsAreTheServices() {
         server.createContext("/bad", exchange -> {
-            if (answeredAfter != null) {
-                exchange.getResponseHeaders().set("X-Nonet-Answered-After", answeredAfter);
-            }
-            exchange.sendResponseHeaders(status, -1);
+            exchange.sendResponseHeaders(502, -1);
             exchange.close();
         });
-        assertThat(client(target("/bad")).request(0, () -> 0).error()).hasValue(error);
+        try (LocalRelay local = new LocalRelay()) {
+            Function<Target, ServiceClient> relayed = to ->
+                    new ServiceClient(() -> Optional.of(to), Optional.of(local.relay()), ServiceClient.CALL_TIMEOUT);
+            ServiceClient good = relayed.apply(target);
+            request(good);
+            request(good);
+
+            assertThat(clientPorts).hasSize(2).doesNotHaveDuplicates();
+            assertThat(relayed.apply(target("/bad")).request(0, () -> 0).error())
+                    .hasValue("502");
+            Target closed = new Target("nobody", "http://127.0.0.1:" + LocalRelay.freePort());
+            assertThat(relayed.apply(closed).request(0, () -> 0).error()).hasValue("connection refused or closed");
+        }
     }
 
     @Test
@@ -99,6 +105,6 @@ class ServiceClientTest {
     }
 
     private static ServiceClient client(Target target) {
-        return new ServiceClient(() -> Optional.of(target), Proxy.NO_PROXY, ServiceClient.CALL_TIMEOUT);
+        return new ServiceClient(() -> Optional.of(target), Optional.empty(), ServiceClient.CALL_TIMEOUT);
     }
 }

@@ -33,13 +33,17 @@ public final class Survival {
         return tried.verdict() == Verdict.PASSED;
     }
 
-    /** {@code yes}, {@code no}, {@code not checked} or {@code not shown}. */
+    /** {@code yes}, {@code no}, {@code not checked}, {@code skipped} or {@code not shown}. */
     public static String word(JobTried tried) {
         return switch (tried.verdict()) {
             case PASSED -> "yes";
             case FAILED -> "no";
-            default -> tried.cameBackUnchecked() ? "not checked" : "not shown";
+            default -> tried.cameBackUnchecked() ? "not checked" : wasSkipped(tried) ? "skipped" : "not shown";
         };
+    }
+
+    private static boolean wasSkipped(JobTried tried) {
+        return tried.findings().stream().anyMatch(finding -> finding.id().equals("skipped"));
     }
 
     /** {@code survived}, {@code not survived}, {@code came back, not checked}, {@code inconclusive} or {@code unsupported}. */

@@ -31,8 +31,11 @@ public record SurvivalScenario(Cluster cluster, Story story, Random random) impl
     @DisplayName("what your job survives")
     void survivesEachDisturbance() {
         Trial trial = Trial.of(JobSettings.read().orElseGet(() -> JobFile.shipped("web")))
-                .against(Disturbance.chosen(System.getProperty("nonet.job.against", "")))
                 .seed(random.nextLong());
+        Optional.of(System.getProperty("nonet.job.against", ""))
+                .filter(list -> !list.isBlank())
+                .map(Disturbance::chosen)
+                .ifPresent(trial::against);
         Optional.ofNullable(System.getProperty("nonet.job.service")).ifPresent(trial::service);
         Optional.ofNullable(System.getProperty("nonet.job.request"))
                 .ifPresent(request -> trial.request(request.startsWith("/") ? "GET " + request : request));

@@ -9,7 +9,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.MeshNeeds;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.control.SoundJob;
+import io.nonet.trial.internal.run.SoundJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.control.SoundJob;
+import io.nonet.trial.internal.run.SoundJob;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +90,7 @@ class OutagesIT {
                 .singleElement()
                 .matches(finding -> finding.kind().equals(JobTried.Finding.NOTE));
         assertThat(result.warnings()).anyMatch(warning -> warning.matches(".*admin-web.*401.*"));
+        assertThat(result.reason()).as("what was not done").contains("admin-web was not asked through traefik");
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.nonet.scenarios.trial;
 import io.nonet.cluster.Cluster;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
-import io.nonet.trial.internal.control.SoundJob;
+import io.nonet.trial.internal.run.SoundJob;
 import java.util.List;
 
 /** Two jobs, of which {@code NAME-web} calls {@code NAME-db}. */

@@ -1,47 +1,17 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.client.nomad.Allocation;
-import io.nonet.cluster.Cluster;
-import io.nonet.junit.Story;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Details;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Verdict;
-import io.nonet.scenarios.trial.ClusterTrial.Ending;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.topology.Release;
-import io.nonet.trial.internal.control.SoundJob;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.nonet.trial.internal.run.ControlRun;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Repeats the disturbances that the user's jobs have failed with {@linkplain SoundJob sound jobs} of the same kinds. On a version that
- * Nonet was never tested with, only that tells whether the jobs are to blame.
+ * Tries sound jobs of Nonet's own, to tell whether a job is to blame for a failure on a version that Nonet was never tested with.
+ *
+ * @deprecated a {@link Trial} runs its own control
  */
+@Deprecated
 public final class Control {
-    static final String FAILED = "control-failed";
-    static final String PASSED = "control-passed";
-
-    private final String versions;
-    private final List<JobTried> results;
-    private final Optional<Ending> ending;
-
-    /**
-     * The control's own results.
-     *
-     * @param versions those that were never tested, in words
-     * @param ending why the control ended early; empty if it did not
-     */
-    Control(String versions, List<JobTried> results, Optional<Ending> ending) {
-        this.versions = versions;
-        this.results = results;
-        this.ending = ending;
-    }
+    private Control() {}
 
     /**
      * For a test of your own that a job has failed: stops the job, and tries sound jobs of its kinds. Returns if they survive, and at once
@@ -52,119 +22,6 @@ public final class Control {
      * @throws RuntimeException if they do not survive; it makes the test's run inconclusive
      */
     public static void requireSoundJobsSurvive(RunningJob job, List<Disturbance> like, String failure) {
-        Release.untested(job.cluster().topology()).ifPresent(versions -> {
-            Control control = run(List.of(job), versions, like, 0, Duration.ZERO);
-            like.stream()
-                    .flatMap(one -> control.doubt(one.label()).stream())
-                    .findFirst()
-                    .ifPresent(doubt -> {
-                        throw new InconclusiveException(control.excuse(doubt, failure));
-                    });
-        });
-    }
-
-    /** Runs the control. The user's jobs are stopped first, since they could hold up a drain or take all room. */
-    static Control run(List<RunningJob> jobs, String versions, List<Disturbance> failed, long seed, Duration hold) {
-        Cluster cluster = jobs.get(0).cluster();
-        Story story = new Story(cluster.timeline());
-        try {
-            List<JobFile> files =
-                    story.step("prepare a control, since " + versions + " was never tested with Nonet", () -> {
-                        cluster.readiness().recover(Polling.READY_AGAIN);
-                        stop(cluster, jobs);
-                        return SoundJob.like(jobs.stream().map(RunningJob::spec).toList(), cluster.topology()).stream()
-                                .map(job -> job.prepare(cluster))
-                                .toList();
-                    });
-            // Its results are no results of the user's jobs, so the run has them only as steps.
-            ClusterTrial part =
-                    new ClusterTrial(Trial.of(files).seed(seed).hold(hold).withoutControl(), cluster, result -> {
-                        story.step("control: " + result.disturbance() + ", " + Words.verdict(result), () -> {});
-                        return result;
-                    });
-            Optional<Ending> ending = part.run(new ArrayDeque<>(failed));
-            return new Control(versions, part.results(), ending);
-        } catch (RuntimeException | AssertionError e) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw e;
-            }
-            return notRun(versions, cluster.timeline().redaction().apply(Story.reason(e)));
-        }
-    }
-
-    static Control notRun(String versions, String why) {
-        return new Control(versions, List.of(), Optional.of(new Ending(Verdict.INCONCLUSIVE, why)));
-    }
-
-    /** Stops the jobs that were started, and waits until their tasks have ended. Nomad keeps their events and logs. */
-    private static void stop(Cluster cluster, List<RunningJob> jobs) {
-        jobs.stream().filter(job -> !job.allocations().isEmpty()).forEach(job -> job.stop(Polling.SOON));
-        new Waits(cluster.timeline()).forCluster("the jobs have ended", Waits.RECOVERY, Waits.that(() -> jobs.stream()
-                .flatMap(job -> job.allocations().stream())
-                .allMatch(Allocation::isEnded)));
-    }
-
-    /** What the control did instead of surviving a disturbance; empty if it survived. */
-    private Optional<String> doubt(String disturbance) {
-        List<JobTried> own = results.stream()
-                .filter(result -> result.disturbance().equals(disturbance))
-                .toList();
-        if (own.isEmpty()) {
-            return Optional.of(ending.map(Control::doubt).orElse("could not be tried"));
-        }
-        return own.stream()
-                .filter(result -> result.verdict() != Verdict.PASSED)
-                .map(result -> (result.verdict() == Verdict.FAILED ? "fails too: " : "did not pass either: ")
-                        + result.reason())
-                .findFirst();
-    }
-
-    private static String doubt(Ending early) {
-        return (early.verdict() == Verdict.FAILED ? "does not start: " : "could not be tried: ") + early.reason();
-    }
-
-    /** A job's failure as it stands after the control. */
-    JobTried judge(JobTried failure) {
-        Optional<String> doubt = doubt(failure.disturbance());
-        Details details = failure.details().orElseThrow();
-        List<Finding> findings = new ArrayList<>(details.findings());
-        findings.removeIf(finding -> doubt.isPresent() && !finding.kind().equals(Finding.NOTE));
-        String reason = doubt.map(words -> excuse(words, failure.reason())).orElse(failure.reason());
-        findings.add(
-                doubt.isPresent()
-                        ? Findings.note(FAILED, reason)
-                        : Findings.note(
-                                PASSED,
-                                "Nonet was never tested with " + versions
-                                        + ", but a sound job of its own survived this."));
-        return new JobTried(
-                failure.disturbance(),
-                doubt.isPresent() ? Verdict.INCONCLUSIVE : Verdict.FAILED,
-                reason,
-                failure.requests(),
-                failure.failedRequests(),
-                failure.longestSilence(),
-                failure.backAfter(),
-                failure.leftOver(),
-                doubt.isPresent() ? List.of() : failure.advice(),
-                Optional.of(new Details(
-                        details.job(),
-                        details.file(),
-                        details.asked(),
-                        details.notChecked(),
-                        findings,
-                        details.singles())));
-    }
-
-    /** The same for a job that did not start. */
-    Ending judge(Ending failedStart) {
-        return ending.map(own -> new Ending(Verdict.INCONCLUSIVE, excuse(doubt(own), failedStart.reason())))
-                .orElse(failedStart);
-    }
-
-    private String excuse(String doubt, String failure) {
-        return "The job may not be to blame: Nonet was never tested with " + versions
-                + ", and as a control a sound job of its own " + doubt
-                + "\nnonet selftest shows what works on that version. Your job: " + failure;
+        ControlRun.requireSoundJobsSurvive(job, like, failure);
     }
 }

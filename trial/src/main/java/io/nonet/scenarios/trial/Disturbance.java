@@ -1,15 +1,13 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.Agent;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.Disturber;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -18,53 +16,53 @@ import java.util.stream.Collectors;
  */
 public enum Disturbance {
     /** A task of each group gets SIGKILL. */
-    KILLED_TASK(Kind.CRASH, KilledTask::run),
+    KILLED_TASK,
     /** An operator drains the client. */
-    DRAINED_CLIENT(Kind.GRACEFUL, DrainedClient::run),
+    DRAINED_CLIENT,
     /** The client loses power until the jobs run elsewhere. */
-    LOST_CLIENT(Kind.CRASH, ClientFaults::powerOff),
+    LOST_CLIENT,
     /** Nomad rolls out a new version of each job, which differs in its {@code meta} only. */
-    ROLLING_UPDATE(Kind.GRACEFUL, RollingUpdate::run),
+    ROLLING_UPDATE,
     /** The client's agents are cut off from all other nodes until the jobs run elsewhere. */
-    ISOLATED_CLIENT(Kind.GRACEFUL, ClientFaults::isolate),
+    ISOLATED_CLIENT,
     /** The client's Nomad agent is frozen until the jobs run elsewhere. */
-    FROZEN_AGENT(Kind.GRACEFUL, ClientFaults::freezeAgent),
+    FROZEN_AGENT,
     /** The client and its tasks are cut off from everything until the jobs run elsewhere. */
-    CUT_OFF_CLIENT(Kind.CRASH, ClientFaults::cutOff),
+    CUT_OFF_CLIENT,
     /** The client loses power, and starts again at once. */
-    REBOOTED_CLIENT(Kind.CRASH, PowerLoss::ofClient),
-    /** All clients of its datacenter lose power until the jobs run elsewhere. Left out if the clients have only one. */
-    LOST_DATACENTER(Kind.CRASH, PowerLoss::ofDatacenter),
-    /** Each service that a group calls answers it late, one after the other. Left out if no group calls or looks up another. */
-    SLOW_DEPENDENCY(Kind.OUTAGE, BrokenDependency::slow),
+    REBOOTED_CLIENT,
+    /** All clients of its datacenter lose power until the jobs run elsewhere. Skipped if the clients have only one. */
+    LOST_DATACENTER,
+    /** Each service that a group calls answers it late, one after the other. Skipped if no group calls or looks up another. */
+    SLOW_DEPENDENCY,
     /** The same, but it does not answer at all. */
-    LOST_DEPENDENCY(Kind.OUTAGE, BrokenDependency::cut),
-    /** The client's Docker engine restarts. Left out if no task uses the driver {@code docker}. */
-    RESTARTED_DOCKER(Kind.CRASH, ClientFaults::restartDocker),
+    LOST_DEPENDENCY,
+    /** The client's Docker engine restarts. Skipped if no task uses the driver {@code docker}. */
+    RESTARTED_DOCKER,
     /** The client's Consul agent dies, and is started again. */
-    LOST_CONSUL_AGENT(Kind.INDIRECT, ClientFaults::killConsulAgent),
+    LOST_CONSUL_AGENT,
     /** 30 % of the UDP datagrams between the client and all other nodes are lost. */
-    LOST_DATAGRAMS(Kind.INDIRECT, ClientFaults::loseDatagrams),
-    LOST_CONSUL_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.consulSystem())),
-    ISOLATED_CONSUL_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.consulSystem())),
+    LOST_DATAGRAMS,
+    LOST_CONSUL_LEADER,
+    ISOLATED_CONSUL_LEADER,
     /** The disk under the database of Consul's leader is full. */
-    FULL_DISK(Kind.INDIRECT, LeaderFaults::fillConsulsDisk),
-    ISOLATED_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.isolate(stage, stage.cluster.nomadSystem())),
-    LOST_NOMAD_LEADER(Kind.INDIRECT, stage -> LeaderFaults.kill(stage, stage.cluster.nomadSystem())),
+    FULL_DISK,
+    ISOLATED_NOMAD_LEADER,
+    LOST_NOMAD_LEADER,
     /** All machines lose power, and start again. */
-    POWER_OUTAGE(Kind.OUTAGE, PowerLoss::ofAll),
-    /** A Consul key or Nomad variable of each template changes. Left out if no template reads one. */
-    CHANGED_KEY(Kind.INDIRECT, ChangedValues::ofKeys),
-    /** Vault is sealed while Nomad rolls out a new version. Like all of Vault, it is left out if no task uses Vault. */
-    SEALED_VAULT_UPDATE(Kind.GRACEFUL, SealedVault::update),
+    POWER_OUTAGE,
+    /** A Consul key or Nomad variable of each template changes. Skipped if no template reads one. */
+    CHANGED_KEY,
+    /** Vault is sealed while Nomad rolls out a new version. Like all of Vault, it is skipped if no task uses Vault. */
+    SEALED_VAULT_UPDATE,
     /** Vault is sealed while an operator drains the client. */
-    SEALED_VAULT_DRAIN(Kind.GRACEFUL, SealedVault::drain),
+    SEALED_VAULT_DRAIN,
     /** Consul is down for longer than templates retry. From here on the clients have shorter timers. */
-    LOST_CONSUL(Kind.OUTAGE, LongOutage::ofConsul),
+    LOST_CONSUL,
     /** Vault is down for longer than templates try to read their secrets again. */
-    LOST_VAULT(Kind.INDIRECT, LongOutage::ofVault),
+    LOST_VAULT,
     /** A value changes in each secret that templates read.  */
-    CHANGED_SECRET(Kind.INDIRECT, ChangedValues::ofSecrets);
+    CHANGED_SECRET;
 
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -79,16 +77,6 @@ public enum Disturbance {
             LOST_CONSUL_LEADER,
             LOST_NOMAD_LEADER);
 
-    final Kind kind;
-    /** Disturbs the jobs, and undoes the disturbance. Has no state. */
-    @SuppressWarnings("ImmutableEnumChecker")
-    final Consumer<Stage> action;
-
-    Disturbance(Kind kind, Consumer<Stage> action) {
-        this.kind = kind;
-        this.action = action;
-    }
-
     /** For example {@code killed-task}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -96,96 +84,7 @@ public enum Disturbance {
 
     /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
     public Optional<String> lackIn(Topology topology) {
-        return switch (this) {
-            case DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, CUT_OFF_CLIENT ->
-                lack(topology, Role.NOMAD_CLIENT, 2).or(() -> quorumLost(topology));
-            case LOST_CONSUL_AGENT, LOST_DATAGRAMS ->
-                topology.hasConsul() ? quorumLost(topology) : Optional.of("Consul");
-            case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK ->
-                topology.hasConsul() ? lack(topology, Role.CONSUL_SERVER, 3) : Optional.of("Consul");
-            case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> lack(topology, Role.NOMAD_SERVER, 3);
-            case SEALED_VAULT_DRAIN -> lack(topology, Role.NOMAD_CLIENT, 2);
-            case REBOOTED_CLIENT -> quorumLost(topology);
-            case LOST_CONSUL -> topology.hasConsul() ? Optional.empty() : Optional.of("Consul");
-            case KILLED_TASK,
-                    ROLLING_UPDATE,
-                    LOST_DATACENTER,
-                    SLOW_DEPENDENCY,
-                    LOST_DEPENDENCY,
-                    POWER_OUTAGE,
-                    CHANGED_KEY,
-                    RESTARTED_DOCKER,
-                    SEALED_VAULT_UPDATE,
-                    LOST_VAULT,
-                    CHANGED_SECRET -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> lack(Topology topology, Role role, int least) {
-        return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
-    }
-
-    /** A fault of a client must not hit the only server. */
-    private Optional<String> quorumLost(Topology topology) {
-        return topology.agents().stream()
-                .map(Agent::servers)
-                .filter(role -> this != DRAINED_CLIENT
-                        && topology.nomadClients().stream().anyMatch(client -> client.is(role)))
-                .flatMap(role -> lack(topology, role, 3).stream())
-                .findFirst();
-    }
-
-    /** Whether Nomad would run the client's instances elsewhere. */
-    boolean takesAClientAway() {
-        return Set.of(DRAINED_CLIENT, LOST_CLIENT, ISOLATED_CLIENT, FROZEN_AGENT, CUT_OFF_CLIENT)
-                .contains(withoutSeal());
-    }
-
-    /** The same with Vault unsealed. */
-    Disturbance withoutSeal() {
-        return this == SEALED_VAULT_UPDATE ? ROLLING_UPDATE : this == SEALED_VAULT_DRAIN ? DRAINED_CLIENT : this;
-    }
-
-    boolean needsShortTimers() {
-        return compareTo(LOST_CONSUL) >= 0;
-    }
-
-    boolean needsDependencies() {
-        return this == SLOW_DEPENDENCY || this == LOST_DEPENDENCY;
-    }
-
-    boolean makesValuesUp() {
-        return this == CHANGED_KEY || this == CHANGED_SECRET;
-    }
-
-    /** Whether a sound job can show that a failure is not the version's. It has no dependency and no key, and templates give up by design. */
-    boolean hasControl() {
-        return !needsDependencies()
-                && !Set.of(CHANGED_KEY, LOST_CONSUL, LOST_VAULT).contains(this);
-    }
-
-    /** Whether a cluster has anything that it affects. */
-    boolean appliesTo(Topology topology) {
-        return this != LOST_DATACENTER
-                || topology.nomadClients().stream()
-                                .map(topology::datacenter)
-                                .distinct()
-                                .count()
-                        > 1;
-    }
-
-    /** Whether these groups have anything that it affects. */
-    boolean appliesTo(List<Group> groups) {
-        return groups.stream().anyMatch(group -> switch (this) {
-            case RESTARTED_DOCKER -> group.uses("docker");
-            case SEALED_VAULT_UPDATE, LOST_VAULT -> group.usesVault();
-            case SEALED_VAULT_DRAIN -> group.usesVault() && !group.isSystem;
-            case CHANGED_SECRET -> ChangedValues.readsSecrets(group);
-            case CHANGED_KEY -> ChangedValues.readsKeys(group);
-            case SLOW_DEPENDENCY, LOST_DEPENDENCY ->
-                Dependency.candidates(group, groups).findAny().isPresent();
-            default -> true;
-        });
+        return Disturber.of(this).lackIn(topology);
     }
 
     /**

@@ -1,10 +1,9 @@
 package io.nonet.scenarios.trial;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.fit.FittedCluster;
@@ -14,15 +13,14 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.scenarios.workload.internal.ClosedPorts;
 import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.JobAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * What a job file tells without a cluster. Nothing of it was tried.
@@ -61,16 +59,17 @@ public record DryRun(
         } catch (JobFileException e) {
             return refused(file.name(), file.withoutSecrets(Story.reason(e)));
         }
+        JobModel model = JobModel.of(job.spec(), file.name(), file.hcl());
         FittedCluster cluster = fit.apply(List.of(job));
         List<String> missing = new ArrayList<>(cluster.unmet());
         missing.addAll(job.missingData());
         job.invalidity(machine).ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
-        if (JobParts.groups(job.spec()).stream().allMatch(group -> JobParts.count(group) == 0)) {
+        if (model.groups().stream().allMatch(group -> group.count() == 0)) {
             missing.add("Nomad would start no allocation; set a count above 0");
         }
         UnaryOperator<List<String>> hidden =
                 texts -> texts.stream().map(file::withoutSecrets).toList();
-        List<Advice> advice = JobAdvice.forFile(job.spec(), JobParts.scheduler(topology)).stream()
+        List<Advice> advice = JobAdvice.forFile(model, JobParts.scheduler(topology)).stream()
                 .map(change -> new Advice(change.stanza(), change.why(), file.withoutSecrets(change.lines())))
                 .toList();
         return new DryRun(
@@ -80,7 +79,7 @@ public record DryRun(
                         cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
                 hidden.apply(missing),
                 job.substitutes(),
-                hidden.apply(notes(job)),
+                hidden.apply(notes(job, model)),
                 advice);
     }
 
@@ -90,26 +89,24 @@ public record DryRun(
                 file, Optional.empty(), Optional.empty(), List.of(reason), Substitutes.NONE, List.of(), List.of());
     }
 
-    private static List<String> notes(AdaptedJob job) {
-        JobSpec spec = job.spec();
-        List<JobService> own = Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream())
-                .toList();
-        List<String> notes = new ArrayList<>(ClosedPorts.of(spec));
-        for (JsonNode group : JobParts.groups(spec)) {
-            Lookup.of(group).stream()
+    private static List<String> notes(AdaptedJob job, JobModel model) {
+        List<ServiceBlock> own = model.lastingServices();
+        List<String> notes = new ArrayList<>(ClosedPorts.of(job.spec()));
+        for (GroupBlock group : model.groups()) {
+            group.lookups().stream()
                     .filter(lookup -> own.stream().noneMatch(lookup::finds)
                             && !lookup.service().matches("consul|nomad(-client)?" + (job.usesVault() ? "|vault" : "")))
                     .forEach(lookup -> notes.add("it looks up the service " + lookup.service() + " in "
                             + lookup.provider() + "; try it together with the job that provides that"));
-            Mounts.paths(group).stream()
+            Mounts.paths(job.spec().json().at(group.origin().pointer())).stream()
                     .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
                     .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
-            if (spec.type().equals("service") && JobParts.count(group) == 1) {
-                notes.add("group " + text(group, "Name") + " has one instance, so it is down while that is replaced");
+            if (model.type().equals("service") && group.count() == 1) {
+                notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
             }
         }
         job.substitutes().notChecked().forEach(thing -> notes.add("not covered: " + thing));
-        if (spec.type().endsWith("batch")) {
+        if (model.isBatch()) {
             notes.add("it ends by itself, so it runs only with --against none");
         }
         return notes.stream().distinct().toList();

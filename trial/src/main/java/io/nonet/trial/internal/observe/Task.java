@@ -10,11 +10,9 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 
 /** A task of an allocation, as Nomad's API shows it. */
 public record Task(NomadClient nomad, Allocation allocation, String name, TaskState state) {
@@ -57,27 +55,6 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
                 .flatExtracting(allocation -> of(nomad, allocation.id()))
                 .hasSizeGreaterThanOrEqualTo(allocations.size())
                 .allMatch(Task::exitedGracefully);
-    }
-
-    /**
-     * Picks a running task at random. Tasks with a {@code lifecycle} may not run: they may have ended, or start later. The same seed picks
-     * the same task, whatever the order of the allocations.
-     *
-     * @throws AssertionError if no task runs
-     */
-    public static Task pickRunning(NomadClient nomad, List<Allocation> allocations, Random random) {
-        List<Task> running = allocations.stream()
-                .flatMap(allocation -> tasks(nomad, allocation).stream())
-                .filter(task -> task.state().state().equals("running"))
-                .sorted(Comparator.comparing((Task task) -> task.allocation().name())
-                        .thenComparing(task -> task.allocation().nodeName())
-                        .thenComparing(Task::name))
-                .toList();
-        if (running.isEmpty()) {
-            throw new AssertionError("Expected a running task to kill, but found none in " + allocations.size()
-                    + " running allocation(s)");
-        }
-        return running.get(random.nextInt(running.size()));
     }
 
     /** For example {@code task server of web.web[0] on nomad-client-1}. */

@@ -1,0 +1,22 @@
+package io.nonet.jobs.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
+/** Reads the scripts in Nonet's jars. */
+public final class Resources {
+    private Resources() {}
+
+    /** The text of a file in the package of a class. */
+    public static String text(Class<?> beside, String name) {
+        try (InputStream file = beside.getResourceAsStream(name)) {
+            return new String(requireNonNull(file, name).readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the resource " + name, e);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.nonet.jobs.internal.relay;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import javax.net.SocketFactory;
+
+/** How clients on this computer connect to an instance. */
+public interface Dialer {
+    /**
+     * A socket that is not connected yet.
+     *
+     * @param linger how long the other side may go on after this one has sent all
+     */
+    Socket socket(Duration linger);
+
+    /** Fails if a connection on which nothing else will be sent has reached only a proxy. */
+    default void requireReached(Socket socket) throws IOException {}
+
+    /** Its sockets, for OkHttp. */
+    default SocketFactory sockets() {
+        return new DialerSockets(this);
+    }
+}

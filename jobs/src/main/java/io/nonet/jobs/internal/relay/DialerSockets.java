@@ -1,0 +1,40 @@
+package io.nonet.jobs.internal.relay;
+
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import javax.net.SocketFactory;
+
+/** The sockets of a dialer for OkHttp, which asks only for those that are not connected yet. */
+public final class DialerSockets extends SocketFactory {
+    private final Dialer dialer;
+
+    public DialerSockets(Dialer dialer) {
+        this.dialer = dialer;
+    }
+
+    @Override
+    public Socket createSocket() {
+        return dialer.socket(Duration.ZERO);
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress localHost, int localPort) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress localHost, int localPort) {
+        throw new UnsupportedOperationException();
+    }
+}

@@ -1,0 +1,220 @@
+package io.nonet.jobs.internal.relay;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.docker.SideContainer;
+import io.nonet.jobs.internal.Resources;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLException;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens TCP connections from the host to any address on the cluster's network. Its other end, {@code relay.pl}, runs in a container beside
+ * the cluster, or on the first node where there are no such containers.
+ */
+public final class Relay implements Dialer, AutoCloseable {
+    private static final int FIRST_PORT = 3100;
+    /** The cluster and number of each running relay. Each takes the lowest free one, so it replaces one that an earlier process has left. */
+    private static final Set<String> RUNNING = ConcurrentHashMap.newKeySet();
+    /** Containers and logins often start with a limit of 1024 open files, which would be 500 connections. */
+    private static final String MORE_FILES = "ulimit -n 65536 2>/dev/null || ulimit -n $(ulimit -Hn); ";
+
+    private static final String SCRIPT = "/run/nonet-relay.pl";
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private volatile InetSocketAddress address;
+    private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+    /** The node that it runs on; empty if it is beside the cluster. */
+    private Optional<NodeSpec> host = Optional.empty();
+
+    private int port = FIRST_PORT;
+    private final AtomicLong failures = new AtomicLong();
+
+    /** One whose other end listens at this address. */
+    public Relay(InetSocketAddress address, Runnable stop) {
+        this.address = address;
+        stops.add(stop);
+    }
+
+    /** Starts a relay, and waits until it answers. A cluster can have several at once. */
+    public static Relay start(Cluster cluster) {
+        int number = IntStream.iterate(0, next -> next + 1)
+                .filter(next -> RUNNING.add(cluster.name() + " " + next))
+                .findFirst()
+                .orElseThrow();
+        Relay relay = new Relay(new InetSocketAddress(0), () -> RUNNING.remove(cluster.name() + " " + number));
+        try {
+            relay.open(cluster, number);
+            Awaitility.await("an answer of Nonet's relay into the cluster")
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(25))
+                    .atMost(LIMIT.multipliedBy(2))
+                    .until(relay::answers);
+            return relay;
+        } catch (RuntimeException | Error e) {
+            relay.close();
+            throw e;
+        }
+    }
+
+    private void open(Cluster cluster, int number) {
+        port = FIRST_PORT + number;
+        Machine machine = cluster.machine(cluster.topology().nodes().get(0));
+        if (machine.loopback(port).isPresent()) {
+            runOn(machine);
+            return;
+        }
+        SideContainer container = SideContainer.start(
+                cluster,
+                number == 0 ? "relay" : "relay-" + number,
+                files(),
+                List.of("sh", "-c", MORE_FILES + "exec perl " + SCRIPT + " 0.0.0.0:" + port),
+                port);
+        stops.add(0, container::close);
+        address = container.address(port);
+    }
+
+    private static List<MachineFile> files() {
+        return List.of(new MachineFile(SCRIPT, Resources.text(Relay.class, "relay.pl"), 0644));
+    }
+
+    private void runOn(Machine machine) {
+        Runnable stop =
+                () -> machine.exec(LIMIT, List.of("pkill", "-KILL", "-f", "^perl " + SCRIPT + " 127.0.0.1:" + port));
+        // An earlier process may have left one.
+        stop.run();
+        machine.write(files());
+        String start = MORE_FILES + "setsid --fork perl " + SCRIPT + " 127.0.0.1:" + port
+                + " </dev/null >/dev/null 2>&1; /usr/local/lib/nonet/wait-for port " + port;
+        machine.run(LIMIT, "cannot start the relay", List.of("sh", "-c", start));
+        stops.add(0, stop);
+        host = Optional.of(machine.node());
+        address = machine.loopback(port).orElseThrow();
+    }
+
+    /** Opens new connections through another node if the relay runs on this one, which is about to lose power. */
+    public void leave(Cluster cluster, NodeSpec node) {
+        if (host.equals(Optional.of(node))) {
+            cluster.machines().stream()
+                    .filter(other -> !other.node().equals(node))
+                    .findFirst()
+                    .ifPresent(this::runOn);
+        }
+    }
+
+    /** Starts it again if it runs on a node, which was off. */
+    public void restart(Cluster cluster) {
+        host.map(cluster::machine).ifPresent(this::runOn);
+    }
+
+    /** How often it has not answered, to whichever client. */
+    public long failures() {
+        return failures.get();
+    }
+
+    /** Whether the relay takes connections. */
+    public boolean answers() {
+        try (Socket socket = socket(Duration.ZERO)) {
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof FailedException);
+        }
+    }
+
+    /**
+     * A socket that connects through the relay. That throws a {@link ConnectException} if the other side refuses, a {@link
+     * SocketTimeoutException} if it does not answer within 1.5 s, and a {@link FailedException} if the relay does not work.
+     */
+    @Override
+    public Socket socket(Duration linger) {
+        return new Socket(Proxy.NO_PROXY) {
+            @Override
+            public void connect(SocketAddress endpoint, int timeout) throws IOException {
+                InetSocketAddress target = (InetSocketAddress) endpoint;
+                String line =
+                        target.getAddress().getHostAddress() + " " + target.getPort() + " " + linger.toSeconds() + "\n";
+                int usualTimeout = getSoTimeout();
+                boolean wasHeard = false;
+                int answer;
+                try {
+                    super.connect(address, (int) LIMIT.toMillis());
+                    setTcpNoDelay(true);
+                    setSoTimeout((int) LIMIT.toMillis());
+                    getOutputStream().write(line.getBytes(US_ASCII));
+                    wasHeard = getInputStream().read() == '.';
+                    answer = getInputStream().read();
+                    setSoTimeout(usualTimeout);
+                } catch (IOException e) {
+                    // The caller closes the socket at its own time limit.
+                    throw isClosed() && wasHeard ? e : failed(e);
+                }
+                switch (answer) {
+                    case '+' -> {}
+                    case 'r' -> throw new ConnectException("refused");
+                    case 't' -> throw new SocketTimeoutException("timeout");
+                    default -> throw failed(null);
+                }
+            }
+        };
+    }
+
+    private FailedException failed(@Nullable Throwable cause) {
+        failures.incrementAndGet();
+        return new FailedException(cause);
+    }
+
+    /** Why a request has got no answer, such as {@code timeout}. */
+    public static String reason(IOException e) {
+        // OkHttp wraps what happens at its time limit.
+        if (e instanceof FailedException || e.getCause() instanceof FailedException) {
+            return FailedException.WORDS;
+        }
+        return e instanceof InterruptedIOException
+                ? "timeout"
+                : e instanceof SSLException ? "TLS failed" : "connection refused or closed";
+    }
+
+    /** Safe to repeat. */
+    @Override
+    public synchronized void close() {
+        if (!stops.isEmpty()) {
+            try {
+                stops.remove(0).run();
+            } finally {
+                close();
+            }
+        }
+    }
+
+    /** The relay itself does not work, which says nothing about the service. */
+    public static final class FailedException extends IOException {
+        public static final String WORDS = "Nonet's relay into the cluster did not answer";
+        private static final long serialVersionUID = 1L;
+
+        public FailedException(@Nullable Throwable cause) {
+            super(WORDS, cause);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.nonet.jobs.testing;
+
+import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.scenarios.workload.Polling;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+
+/** The real relay, whose other end runs on this computer. */
+public final class LocalRelay implements AutoCloseable {
+    private final Process process;
+    private final Relay relay;
+
+    public LocalRelay() {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort());
+        try {
+            process = new ProcessBuilder(
+                            "perl", "-e", Resources.text(Relay.class, "relay.pl"), "127.0.0.1:" + address.getPort())
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        relay = new Relay(address, process::destroy);
+        Polling.await("the relay", Polling.SOON).until(relay::answers);
+    }
+
+    public Relay relay() {
+        return relay;
+    }
+
+    /** A port of the loopback address on which nothing listens. */
+    public static int freePort() {
+        try (ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns once its other end is gone. */
+    @Override
+    public void close() {
+        relay.close();
+        process.onExit().join();
+    }
+}

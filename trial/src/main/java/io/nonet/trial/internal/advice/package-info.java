@@ -1,0 +1,5 @@
+/** Suggests changes of a job file. Pure functions. */
+@NullMarked
+package io.nonet.trial.internal.advice;
+
+import org.jspecify.annotations.NullMarked;

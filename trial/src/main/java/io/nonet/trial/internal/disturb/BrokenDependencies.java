@@ -1,0 +1,45 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.observe.Dependency;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Breaks each service that a group calls, one after the other.
+ *
+ * @param how such as {@link BrokenDependency#cut}
+ */
+public record BrokenDependencies(Consumer<Stage> how) implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.OUTAGE);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(
+                groups,
+                group -> Dependency.candidates(group, groups).findAny().isPresent(),
+                "no other group has a service that a group could call");
+    }
+
+    @Override
+    public boolean needsDependencies() {
+        return true;
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        how.accept(stage);
+    }
+}

@@ -1,0 +1,144 @@
+package io.nonet.trial.internal.disturb;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.client.consul.KeyValue;
+import io.nonet.client.consul.KeyValues;
+import io.nonet.client.nomad.Variable;
+import io.nonet.client.nomad.VariableStub;
+import io.nonet.client.nomad.Variables;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.jobs.internal.template.TemplateCall.Source;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Changes a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
+public final class ChangedKey implements Disturber {
+    /** Nonet cannot tell which of the keys that fit a computed path an instance reads, so it changes all, up to this number. */
+    private static final int MOST_COMPUTED = 20;
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT, Trait.MAKES_UP_VALUES);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(groups, ChangedKey::readsKeys, "no template reads a Consul key or a Nomad variable");
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        ChangedValues values = new ChangedValues(stage, ChangedKey::readsKeys);
+        for (LiveTemplate template : values.templates) {
+            for (TemplateCall call : reads(template.block())) {
+                if (values.affects(template)) {
+                    break;
+                } else if (call.source() == Source.NOMAD_VARIABLE) {
+                    changeVariable(values, template, call);
+                } else if (stage.cluster.topology().hasConsul()) {
+                    changeKey(values, stage.cluster.consul().kv(), call);
+                }
+            }
+        }
+        values.await();
+    }
+
+    private static boolean readsKeys(Group group) {
+        return group.block().templates().stream()
+                .anyMatch(template -> !reads(template).isEmpty());
+    }
+
+    /** Those with a fixed path come first. */
+    private static List<TemplateCall> reads(TemplateBlock template) {
+        return template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE).stream()
+                .sorted(Comparator.comparing(TemplateCall::isComputed))
+                .toList();
+    }
+
+    /** The templates that make the same call, which a computed path may give another key in each instance. */
+    private static Stream<LiveTemplate> users(ChangedValues values, TemplateCall call, Predicate<TemplateCall> which) {
+        return values.templates.stream().filter(one -> one.block().callsOf(call.source()).stream()
+                .anyMatch(other -> other.path().equals(call.path()) && which.test(other)));
+    }
+
+    private static void changeKey(ChangedValues values, KeyValues keys, TemplateCall call) {
+        for (String key : keysOf(keys, call)) {
+            Optional<String> stored = keys.get(key).map(KeyValue::text);
+            stored.or(() -> call.fallback().get())
+                    .ifPresent(old -> values.change(
+                            "the key " + key,
+                            old,
+                            users(values, call, any -> true).toList(),
+                            value -> {
+                                if (stored.isEmpty() && value.equals(old)) {
+                                    keys.delete(key);
+                                } else {
+                                    keys.put(key, value);
+                                }
+                            }));
+        }
+    }
+
+    /** The key that a call reads, or one below its path; for a computed path all that it may be. */
+    private static List<String> keysOf(KeyValues keys, TemplateCall call) {
+        boolean isOne = call.source() == Source.CONSUL_KEY;
+        if (isOne && !call.isComputed()) {
+            return List.of(call.path());
+        }
+        TemplateCall wanted = isOne
+                ? call
+                : new TemplateCall(
+                        call.source(), call.function(), call.path() + TemplateCall.UNKNOWN, call.fallback(), List.of());
+        return keys.keys(wanted.path().substring(0, wanted.path().indexOf(TemplateCall.UNKNOWN))).stream()
+                .filter(key -> !key.endsWith("/") && wanted.mayRead(key))
+                .limit(call.isComputed() ? MOST_COMPUTED : 1)
+                .toList();
+    }
+
+    private static void changeVariable(ChangedValues values, LiveTemplate template, TemplateCall call) {
+        Variables variables = template.job().running.nomad().variables();
+        List<String> paths = call.isComputed()
+                ? variables.list().stream()
+                        .map(VariableStub::path)
+                        .filter(call::mayRead)
+                        .limit(MOST_COMPUTED)
+                        .toList()
+                : List.of(call.path());
+        for (String path : paths) {
+            Map<String, String> items =
+                    new TreeMap<>(variables.read(path).map(Variable::items).orElse(Map.of()));
+            items.keySet().stream()
+                    .min(Comparator.comparing(item -> !call.items().contains(item)))
+                    .ifPresent(item -> values.change(
+                            "the variable " + path + "/" + item,
+                            requireNonNull(items.get(item)),
+                            users(
+                                            values,
+                                            call,
+                                            other -> other.items().contains(item)
+                                                    || !call.items().contains(item))
+                                    .toList(),
+                            value -> {
+                                items.put(item, value);
+                                variables.put(path, items);
+                            }));
+        }
+    }
+}

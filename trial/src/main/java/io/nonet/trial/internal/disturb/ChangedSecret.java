@@ -1,0 +1,80 @@
+package io.nonet.trial.internal.disturb;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.Json;
+import io.nonet.client.vault.VaultClient;
+import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.scenarios.workload.internal.Engines;
+import io.nonet.scenarios.workload.internal.Engines.Secret;
+import io.nonet.scenarios.workload.internal.TemplateData;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Changes a value in each secret that templates read. */
+public final class ChangedSecret implements Disturber {
+    private static final Pattern LOOKS_SECRET = Pattern.compile("(?i)pass|pw|secret|token|key");
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT, Trait.MAKES_UP_VALUES);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(groups, ChangedSecret::readsSecrets, "no template reads a secret");
+    }
+
+    @Override
+    public boolean needsShortTimers() {
+        return true;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        ChangedValues values = new ChangedValues(stage, ChangedSecret::readsSecrets);
+        VaultClient vault = stage.cluster.vault().client();
+        Engines engines = new Engines(vault.mounts());
+        for (Secret secret : values.templates.stream()
+                .flatMap(one -> one.secrets(engines).stream())
+                .map(Map.Entry::getKey)
+                .distinct()
+                .toList()) {
+            ObjectNode content = secret.read(vault).orElseGet(Json::object);
+            Function<String, List<LiveTemplate>> users = key -> values.templates.stream()
+                    .filter(one -> one.secrets(engines).stream()
+                            .filter(read -> read.getKey().equals(secret))
+                            .map(read -> read.getValue().placeholders(secret.version()))
+                            .anyMatch(
+                                    named -> named.has(key) || named.isEmpty() || named.has(TemplateData.PLACEHOLDER)))
+                    .toList();
+            content.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(key ->
+                            content.path(key).isTextual() && !users.apply(key).isEmpty())
+                    .min(Comparator.comparing(key -> !LOOKS_SECRET.matcher(key).find()))
+                    .ifPresent(key -> values.change(
+                            secret + "/" + key,
+                            content.path(key).asText(),
+                            users.apply(key),
+                            value -> secret.write(vault, content.put(key, value))));
+        }
+        values.groups.forEach(
+                group -> stage.notes.found(stage.jobs.of(group), Findings.note("short-timers", ShortTimers.OF_VAULT)));
+        values.await();
+    }
+
+    private static boolean readsSecrets(Group group) {
+        return group.block().templates().stream().anyMatch(template -> !template.callsOf(TemplateCall.Source.VAULT)
+                .isEmpty());
+    }
+}

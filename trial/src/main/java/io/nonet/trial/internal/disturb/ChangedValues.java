@@ -1,0 +1,124 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Changes what templates read, and waits until their tasks are told. The old values return after the verdict. */
+public final class ChangedValues {
+
+    private final Stage stage;
+    public final List<Group> groups;
+    public final List<LiveTemplate> templates;
+
+    /** The templates that use a changed value, each with when it was rendered before. */
+    private final Map<LiveTemplate, String> affected = new HashMap<>();
+
+    /** Aims at these groups. */
+    public ChangedValues(Stage stage, Predicate<Group> which) {
+        this.stage = stage;
+        this.groups = stage.victims.aimAt(which);
+        this.templates = LiveTemplate.in(stage, groups);
+    }
+
+    /** Whether a value that it reads was changed. */
+    public boolean affects(LiveTemplate template) {
+        return affected.containsKey(template);
+    }
+
+    /**
+     * Changes a value slightly.
+     *
+     * @param users the templates that read it
+     */
+    public void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
+        Timeline timeline = stage.cluster.timeline();
+        String value = other(old);
+        if (!timeline.redaction().apply(old).equals(old)) {
+            timeline.keepSecret(List.of(value));
+        }
+        users.forEach(one -> affected.computeIfAbsent(one, LiveTemplate::rendered));
+        stage.story.step("change " + what, () -> write.accept(value));
+        stage.undoAfterVerdict(() -> write.accept(old));
+        stage.notes.tookEffect(what + " was changed");
+        users.forEach(one -> stage.notes.found(
+                one.job(),
+                Findings.note(
+                        "changed-value",
+                        "Nonet changed " + what + " slightly. Whatever checks that value has not learnt it.")));
+    }
+
+    /** A value of the same form. One that has a structure, such as a certificate or JSON, only gets white space. */
+    public static String other(String value) {
+        if (value.matches("true|false")) {
+            return String.valueOf(value.equals("false"));
+        }
+        if (value.matches("(?s)[{\\[].*|.*\n.*")) {
+            return value + "\n";
+        }
+        Matcher last = Pattern.compile(
+                        value.matches("\\d+\\p{Alpha}{1,3}") ? "\\d(?=\\D*$)" : "\\p{Alnum}(?=\\P{Alnum}*$)")
+                .matcher(value);
+        return !last.find()
+                ? value + "1"
+                : last.replaceFirst(found -> switch (found.group()) {
+                    case "1" -> "2";
+                    case "a" -> "f";
+                    default -> found.group().matches("\\d") ? "1" : "a";
+                });
+    }
+
+    /** Waits until the tasks have the new values. */
+    public void await() {
+        Set<LiveTemplate> reached = new HashSet<>();
+        Duration limit = affected.keySet().stream()
+                .map(one -> one.block().longestDelay())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .plus(ShortTimers.LEASE)
+                .plus(Polling.SOON);
+        stage.waits.until("the tasks have the new values", limit, Waits.that(() -> {
+            affected.forEach((one, before) -> {
+                if (!reached.contains(one)
+                        && (one.block().tellsItsTask()
+                                ? one.hasNewEvent("Template")
+                                : !one.rendered().equals(before))) {
+                    reached.add(one);
+                }
+            });
+            return reached.size() == affected.size();
+        }));
+        // A task that is told to restart goes on for its shutdown_delay.
+        stage.waits.until("the tasks that restart have ended", Waits.RECOVERY, Waits.that(() -> reached.stream()
+                .noneMatch(one -> one.task().reload().events().stream()
+                        .reduce("", (earlier, later) -> later)
+                        .matches("Restart Signaled|Waiting for shutdown delay"))));
+        stage.faults.hold();
+        groups.stream()
+                .map(stage.jobs::of)
+                .filter(job -> reached.stream().noneMatch(one -> one.job().equals(job)))
+                .forEach(job ->
+                        stage.notes.notShown(job, "no template of a running task was seen to render a changed value"));
+        reached.stream()
+                .filter(one -> !one.block().tellsItsTask())
+                .forEach(one -> stage.notes.found(
+                        one.job(),
+                        Findings.note(
+                                "stale-value",
+                                "The template " + one.block().destination() + " has change_mode = \"noop\": task "
+                                        + one.task().name() + " keeps the old value unless it reads the file again.")));
+    }
+}

@@ -1,0 +1,171 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.DrainSpec;
+import io.nonet.client.nomad.Nodes;
+import io.nonet.observe.Observation.NodeState;
+import io.nonet.observe.Observation.State;
+import io.nonet.scenarios.workload.JobTimes;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Drains a client without a deadline, which would hide that the drain is stuck. */
+public final class ClientDrain {
+    /** Default of {@code migrate}: {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.6.3. */
+    private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
+    /** For {@code shutdown_delay}, {@code kill_timeout} and status updates. */
+    private static final Duration TO_STOP = Duration.ofMinutes(1);
+
+    private static final Duration FOR_THE_DRAINER = Duration.ofSeconds(8);
+
+    private final Stage stage;
+    private final NodeSpec client;
+    private final Nodes nodes;
+    private final List<Allocation> there;
+    private final String id;
+    private long lastProgress;
+
+    /** Picks a client that runs some of these groups. */
+    public ClientDrain(Stage stage, Predicate<Group> which) {
+        this.stage = stage;
+        this.client = stage.victims.pickClient(which);
+        this.nodes = stage.cluster.nomad().nodes();
+        this.there = stage.jobs.running().stream()
+                .filter(allocation -> allocation.nodeName().equals(client.name()))
+                .toList();
+        this.id = there.get(0).nodeId();
+    }
+
+    private void begin() {
+        stage.story.step("drain " + client.name(), () -> nodes.drain(id, DrainSpec.withoutDeadline()));
+        record(State.DRAINED);
+        stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
+                .filter(node ->
+                        node.lastDrain() != null && node.schedulingEligibility().equals("ineligible"))
+                .isPresent()));
+        stage.notes.tookEffect(
+                client.name() + " was drained while it ran " + Phrases.count(there.size(), "allocation"));
+    }
+
+    /** @param circumstances runs the beginning of the drain, such as under a fault */
+    public void drain(Consumer<Runnable> circumstances) {
+        try {
+            circumstances.accept(this::begin);
+            if (awaitEnd()) {
+                stage.comeback.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+            }
+            stage.faults.hold();
+        } finally {
+            stage.story.step("make " + client.name() + " eligible again", () -> nodes.stopDrain(id, true));
+            record(State.UP);
+        }
+        stage.faults.evaluateSkippedJobs();
+    }
+
+    private void record(State state) {
+        stage.cluster.timeline().record(new NodeState(client.name(), Optional.empty(), state));
+    }
+
+    /** The allocations that were on the client, and have not ended. */
+    private List<Allocation> left() {
+        Set<String> ids = there.stream().map(Allocation::id).collect(Collectors.toSet());
+        return nodes.allocations(id).stream()
+                .filter(allocation -> ids.contains(allocation.id()) && !allocation.isEnded())
+                .toList();
+    }
+
+    /** Returns whether the drain has ended by itself. Gives up early if Nomad waits for a replacement that it cannot place. */
+    private boolean awaitEnd() {
+        Duration limit = stage.jobs.all.stream()
+                .map(job -> new JobTimes(job.spec()).drainDeadline(there.size()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow()
+                .plus(TO_STOP);
+        lastProgress = stage.cluster.timeline().nanos();
+        stage.waits.until(client.name() + " is drained", limit, () -> {
+            List<Allocation> left = left();
+            return left.isEmpty() || isStuck(left)
+                    ? Optional.empty()
+                    : Optional.of("it still runs "
+                            + Phrases.some(left.stream().map(Allocation::name).toList()));
+        });
+        List<Allocation> left = left();
+        boolean onlySystemJobs = stage.jobs.groups().stream()
+                .allMatch(group ->
+                        stage.jobs.of(group).isSystem() || left.stream().noneMatch(group::has));
+        for (Group group : stage.jobs.groups()) {
+            // Nomad stops system jobs last, so others hold them up.
+            if (left.stream().anyMatch(group::has)
+                    && (onlySystemJobs || !stage.jobs.of(group).isSystem())) {
+                stuck(group, limit);
+            }
+        }
+        return left.isEmpty();
+    }
+
+    /** Whether nothing moves any more: each group that is left lacks a replacement, and all its other instances have long been healthy. */
+    private boolean isStuck(List<Allocation> left) {
+        List<Group> waiting = stage.jobs.groups().stream()
+                .filter(group ->
+                        !stage.jobs.of(group).isSystem() && left.stream().anyMatch(group::has))
+                .toList();
+        boolean isQuiet = !waiting.isEmpty()
+                && left.stream().allMatch(TrialJob::isPlaced)
+                && waiting.stream().allMatch(group -> {
+                    TrialJob job = stage.jobs.of(group);
+                    Map<Group, String> unplaced = job.unplaced();
+                    return (unplaced.containsKey(group) || neverMigrates(group))
+                            && job.shortcomings(any -> true, unplaced).isEmpty();
+                });
+        if (!isQuiet) {
+            lastProgress = stage.cluster.timeline().nanos();
+            return false;
+        }
+        long minHealthy = waiting.stream()
+                .mapToLong(group -> minHealthyTime(group).toNanos())
+                .max()
+                .orElseThrow();
+        return stage.cluster.timeline().since(lastProgress).compareTo(FOR_THE_DRAINER.plusNanos(minHealthy)) > 0;
+    }
+
+    private static boolean neverMigrates(Group group) {
+        return group.block().migrate().maxParallel().equals(Optional.of(0));
+    }
+
+    private static Duration minHealthyTime(Group group) {
+        return group.block().migrate().minHealthyTime().orElse(MIN_HEALTHY_TIME);
+    }
+
+    private void stuck(Group group, Duration limit) {
+        TrialJob job = stage.jobs.of(group);
+        String unplaced = job.unplaced().get(group);
+        String why = unplaced != null
+                ? "Nomad moves the next instance only when the last replacement is healthy, and cannot place that: "
+                        + unplaced
+                        + ". Leave room for one client's instances: lower the count, or relax what rules out the others."
+                : neverMigrates(group)
+                        ? "Its block migrate has max_parallel = 0; set it to 1."
+                        : "It has not moved after " + limit.toSeconds() + " s: "
+                                + job.shortcomings().orElse("its tasks do not stop") + ".";
+        stage.notes.found(
+                job,
+                Findings.failure(
+                        "stuck-drain",
+                        "The drain of " + client.name() + " is stuck on " + group
+                                + ", and only a deadline would end it. " + why));
+    }
+}

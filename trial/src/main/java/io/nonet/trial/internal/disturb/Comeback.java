@@ -1,0 +1,129 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Waits for the jobs to recover from a disturbance, and notes where they do not. */
+public final class Comeback {
+    /** For templates to be rendered again and programs to reload, after all instances are healthy. */
+    private static final Duration TO_SUCCEED_AGAIN = Duration.ofSeconds(30);
+
+    private final Setup setup;
+    private final TrialJobs jobs;
+    private final Limits limits;
+    private final Waits waits;
+    private final RoundNotes notes;
+    private final long begin;
+
+    /** @param begin of the disturbance, on the timeline */
+    public Comeback(Setup setup, RoundNotes notes, long begin) {
+        this.setup = setup;
+        this.jobs = setup.jobs();
+        this.limits = setup.limits();
+        this.waits = new Waits(setup.cluster().timeline());
+        this.notes = notes;
+        this.begin = begin;
+    }
+
+    /** Waits until the jobs are healthy and requests succeed. Returns why the jobs are not healthy; empty if they are. */
+    public Optional<String> awaitBack() {
+        Optional<String> unhealthy =
+                jobs.awaitHealthy("the jobs are healthy again and stay so", limits.extend(Waits.RECOVERY));
+        awaitRequests("requests succeed again", unhealthy.isEmpty());
+        return unhealthy;
+    }
+
+    /**
+     * Waits until the instances of a client are healthy on others, as far as Nomad finds room for them.
+     *
+     * @param excused the groups of a job that Nomad does not move
+     */
+    public void awaitElsewhere(Away away, Function<TrialJob, Map<Group, String>> excused) {
+        // A system job runs once on each client.
+        List<TrialJob> moving = jobs.all.stream().filter(job -> !job.isSystem()).toList();
+        Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
+        Function<TrialJob, Optional<String>> missing = job -> job.shortcomings(elsewhere, excused.apply(job));
+        Duration limit = jobs.groups().stream()
+                .map(group -> group.stopsAfterDisconnect().plusSeconds(group.count()))
+                .reduce(limits.extend(Waits.RECOVERY), Duration::plus);
+        boolean late = waits.until("the jobs run without " + away.name(), limit, () -> moving.stream()
+                        .flatMap(job -> missing.apply(job).stream())
+                        .findFirst()
+                        // Others may need that group, and so cannot get healthy before the client is back.
+                        .filter(any -> moving.stream().noneMatch(job -> isAnyDown(job, excused.apply(job), elsewhere))))
+                .isPresent();
+        for (TrialJob job : moving) {
+            Map<Group, String> unplaced = job.unplaced();
+            for (Group group : excused.apply(job).keySet()) {
+                long placed = placed(job, group, elsewhere);
+                if (placed < group.count()) {
+                    notes.found(job, notMoved(group, placed, away, Optional.ofNullable(unplaced.get(group))));
+                }
+            }
+            missing.apply(job)
+                    .filter(any -> late)
+                    .ifPresent(words -> notes.found(
+                            job,
+                            Findings.failure(
+                                    "not-replaced",
+                                    "after " + limit.toSeconds() + " s without " + away.name() + ", " + words)));
+        }
+    }
+
+    /**
+     * Waits until requests succeed while a client is still away: its return may hide that they would not. Does nothing if a group cannot
+     * run without it.
+     */
+    public void awaitRequestsWithout(Away away) {
+        Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
+        if (!notes.hasFailure() && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
+            awaitRequests("requests succeed without " + away.name(), true);
+        }
+    }
+
+    /**
+     * Waits until requests succeed again, and remembers those that do not.
+     *
+     * @param hopeful whether that is worth a wait
+     */
+    private void awaitRequests(String what, boolean hopeful) {
+        Duration limit = hopeful && notes.failing().isEmpty() ? limits.extend(TO_SUCCEED_AGAIN) : Duration.ZERO;
+        setup.awaitRequests(what, limit, begin).forEach(notes::stillFails);
+    }
+
+    private static boolean isAnyDown(TrialJob job, Map<Group, String> groups, Predicate<Allocation> elsewhere) {
+        return groups.keySet().stream().anyMatch(group -> placed(job, group, elsewhere) == 0);
+    }
+
+    private static long placed(TrialJob job, Group group, Predicate<Allocation> where) {
+        return job.running.allocations().stream()
+                .filter(one -> group.has(one) && TrialJob.isPlaced(one) && where.test(one))
+                .count();
+    }
+
+    /** @param noRoom why Nomad cannot place the group; empty if the group asks not to be replaced */
+    private static Finding notMoved(Group group, long placed, Away away, Optional<String> noRoom) {
+        String meanwhile = (placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count() + " instances")
+                + " for as long as " + away.name() + " is away.";
+        return noRoom.map(reason -> Findings.note(
+                        "no-spare-client", "There is no spare client for " + group + " (" + reason + "). " + meanwhile))
+                .orElseGet(
+                        () -> Findings.note(
+                                "waits-for-client",
+                                "Nomad does not replace an unreachable instance of " + group + ", as its file asks. "
+                                        + meanwhile
+                                        + " If it may run elsewhere meanwhile, remove replace = false or prevent_reschedule_on_lost."));
+    }
+}

@@ -1,0 +1,86 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One {@link Disturbance}: what it needs, what may fail during it, and how it is done. Has no state. */
+public interface Disturber {
+    /** The class of a disturbance. */
+    static Disturber of(Disturbance disturbance) {
+        return switch (disturbance) {
+            case KILLED_TASK -> new KilledTask();
+            case DRAINED_CLIENT -> new DrainedClient();
+            case LOST_CLIENT -> new LostClient();
+            case ROLLING_UPDATE -> new RollingUpdate();
+            case ISOLATED_CLIENT -> new IsolatedClient();
+            case FROZEN_AGENT -> new FrozenAgent();
+            case CUT_OFF_CLIENT -> new CutOffClient();
+            case REBOOTED_CLIENT -> new RebootedClient();
+            case LOST_DATACENTER -> new LostDatacenter();
+            case SLOW_DEPENDENCY -> new BrokenDependencies(BrokenDependency::slow);
+            case LOST_DEPENDENCY -> new BrokenDependencies(BrokenDependency::cut);
+            case RESTARTED_DOCKER -> new RestartedDocker();
+            case LOST_CONSUL_AGENT -> new LostConsulAgent();
+            case LOST_DATAGRAMS -> new LostDatagrams();
+            case LOST_CONSUL_LEADER -> new LostLeader(Agent.CONSUL);
+            case ISOLATED_CONSUL_LEADER -> new IsolatedLeader(Agent.CONSUL);
+            case FULL_DISK -> new FullDisk();
+            case ISOLATED_NOMAD_LEADER -> new IsolatedLeader(Agent.NOMAD);
+            case LOST_NOMAD_LEADER -> new LostLeader(Agent.NOMAD);
+            case POWER_OUTAGE -> new PowerOutage();
+            case CHANGED_KEY -> new ChangedKey();
+            case SEALED_VAULT_UPDATE -> new SealedVaultUpdate();
+            case SEALED_VAULT_DRAIN -> new SealedVaultDrain();
+            case LOST_CONSUL -> new LostConsul();
+            case LOST_VAULT -> new LostVault();
+            case CHANGED_SECRET -> new ChangedSecret();
+        };
+    }
+
+    /** What it does to jobs, and so what may fail. */
+    Impact impact();
+
+    /**
+     * Disturbs the jobs, shows that it took effect, and undoes it. It is called again for as long as it hits more of what it
+     * {@linkplain Victims aims at}.
+     *
+     * @throws RuntimeException if the cluster or Nonet fails; what a job does wrong is a {@linkplain RoundNotes#found finding}
+     */
+    void run(Stage stage);
+
+    /** The nodes that it needs and a topology lacks, such as {@code 2 nomad-clients}; see {@link NodeNeeds}. */
+    default Optional<String> lackIn(Topology topology) {
+        return Optional.empty();
+    }
+
+    /** Why it would affect nothing, in words that follow "because"; empty if it would. */
+    default Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Optional.empty();
+    }
+
+    /** Whether it needs {@link ShortTimers}. They stay for the rest of the trial, so it comes late in the order. */
+    default boolean needsShortTimers() {
+        return false;
+    }
+
+    /** Whether Nonet must have watched who calls whom. */
+    default boolean needsDependencies() {
+        return false;
+    }
+
+    /** Whether a sound job survives it, and so can show that a failure is not the version's. Such a job has no dependency and no key. */
+    default boolean hasControl() {
+        return true;
+    }
+
+    /** For {@link #whyPointless}: the reason, unless one of the groups is as needed. */
+    static Optional<String> unlessAny(List<Group> groups, Predicate<Group> isAsNeeded, String reason) {
+        return groups.stream().anyMatch(isAsNeeded) ? Optional.empty() : Optional.of(reason);
+    }
+}

@@ -1,0 +1,175 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.MachineFault;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Workarounds;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.CheckRuns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Takes the faults of a disturbance through their steps: inject, prove, hold, heal, prove. */
+public final class FaultSteps {
+    /** Long enough for a task that asks an agent every few seconds to notice that it is gone. */
+    private static final Duration SHORTEST_FAULT = Duration.ofSeconds(3);
+
+    private final Setup setup;
+    private final Cluster cluster;
+    private final Story story;
+    private final Waits waits;
+    private final CheckRuns check;
+    private final RoundNotes notes;
+    private long injectedAt;
+    private long provedAt;
+    private long heldUntil;
+    private long healedAt;
+
+    public FaultSteps(Setup setup, CheckRuns check, RoundNotes notes) {
+        this.setup = setup;
+        this.cluster = setup.cluster();
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+        this.check = check;
+        this.notes = notes;
+    }
+
+    /** Injects a fault that affects tasks, runs an action once it takes effect, holds it, heals it, and waits for the cluster. */
+    public void withFault(Fault fault, Runnable meanwhile) {
+        during(fault, meanwhile);
+        awaitCluster();
+    }
+
+    /** The same without the wait, for a cluster that is still disturbed in another way. */
+    public Injection during(Fault fault, Runnable meanwhile) {
+        return inject(fault, proof -> {
+            notes.tookEffect(proof);
+            meanwhile.run();
+            hold();
+        });
+    }
+
+    /**
+     * The same for a fault of the cluster's own agents. The user's check runs only after the cluster has coped with it and before it is
+     * healed, since a check may need the cluster.
+     */
+    public void withClusterFault(Fault fault, Runnable untilCoped) {
+        inject(fault, proof -> {
+            untilCoped.run();
+            notes.tookEffect(proof);
+            waits.hold("the jobs have run with the fault for " + SHORTEST_FAULT.toSeconds() + " s", SHORTEST_FAULT);
+            hold();
+            check.end();
+        });
+        awaitCluster();
+    }
+
+    /** Injects faults in their order, and heals them together, since their targets need each other to start. The action holds them. */
+    public void withFaults(List<Fault> faults, String what, Runnable meanwhile) {
+        List<Injection> injections = new ArrayList<>();
+        try {
+            injectedAt = cluster.timeline().nanos();
+            story.step(
+                    "inject the faults",
+                    () -> faults.forEach(
+                            fault -> injections.add(Chaos.on(cluster).inject(fault))));
+            story.step("prove the faults", () -> Parallel.forEach(injections, Injection::awaitEffect));
+            provedAt = cluster.timeline().nanos();
+            notes.tookEffect(what);
+            meanwhile.run();
+            check.awaitRun();
+            heldUntil = cluster.timeline().nanos();
+        } finally {
+            story.step("heal the faults", () -> injections.forEach(Injection::heal));
+        }
+        healedAt = cluster.timeline().nanos();
+        story.step("prove that they are healed", () -> injections.forEach(Injection::awaitHealed));
+        awaitCluster();
+    }
+
+    private Injection inject(Fault fault, Consumer<String> meanwhile) {
+        String what = fault.kind() + " on " + String.join(", ", fault.targets());
+        try (Injection injection =
+                story.step("inject " + what, () -> Chaos.on(cluster).inject(fault))) {
+            injectedAt = injection.orderedAt();
+            String proof = story.step("prove the fault", injection::awaitEffect);
+            provedAt = cluster.timeline().nanos();
+            meanwhile.accept(what + ": " + proof);
+            heldUntil = cluster.timeline().nanos();
+            story.step("heal the fault", injection::heal);
+            healedAt = cluster.timeline().nanos();
+            story.step("prove that it is healed", injection::awaitHealed);
+            return injection;
+        }
+    }
+
+    private void awaitCluster() {
+        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
+                .recover(Polling.READY_AGAIN));
+        evaluateSkippedJobs();
+    }
+
+    /** Call it when a client has gone down, returned or become eligible. */
+    public void evaluateSkippedJobs() {
+        new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
+    }
+
+    /** Keeps the cluster as it is for as long as the user wants, and until the user's check has run. */
+    public void hold() {
+        waits.hold(
+                "the fault was held for " + setup.limits().hold().toSeconds() + " s more",
+                setup.limits().hold());
+        check.awaitRun();
+    }
+
+    /** When a fault was last injected, on the timeline; 0 if none was. */
+    public long injectedAt() {
+        return injectedAt;
+    }
+
+    /** The same for its proof. */
+    public long provedAt() {
+        return provedAt;
+    }
+
+    /** When the healing of the last fault began. */
+    public long heldUntil() {
+        return heldUntil;
+    }
+
+    /** When it was healed. */
+    public long healedAt() {
+        return healedAt;
+    }
+
+    /** Why the user's check failed under the last fault, for each run that did. */
+    public List<String> checkErrors() {
+        return check.between(provedAt, heldUntil).stream()
+                .flatMap(run -> run.error().stream())
+                .toList();
+    }
+
+    /** A fault that cuts a client's power, without taking Nonet's own clients with it. */
+    public Fault powerCut(NodeSpec client) {
+        return new MachineFault(leave(client).name());
+    }
+
+    /** Lets Nonet's own clients do without a node. Returns it. */
+    public NodeSpec leave(NodeSpec node) {
+        setup.clients().leave(node);
+        return node;
+    }
+
+    /** Call it after all nodes were off. */
+    public void restartRelay() {
+        setup.clients().restartRelay();
+    }
+}

@@ -1,0 +1,29 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.DiskFault;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import java.util.Optional;
+
+/** Fills the disk under the database of Consul's leader. */
+public final class FullDisk implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.quorumWithoutOne(topology, Agent.CONSUL);
+    }
+
+    @Override
+    public void run(Stage stage) {
+        NodeSpec leader = LeaderFaults.leader(stage, stage.cluster.consulSystem());
+        stage.faults.withClusterFault(new DiskFault(leader.name(), Service.CONSUL, DiskFault.Failure.FULL), () -> {});
+    }
+}

@@ -1,0 +1,29 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.NetworkFault;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Optional;
+
+/** Cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
+public final class IsolatedClient implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.spareClient(topology);
+    }
+
+    @Override
+    public void run(Stage stage) {
+        ClientFaults.untilReplaced(
+                stage,
+                client -> NetworkFault.drop(ClientFaults.links(stage, client)),
+                client -> ClientFaults.sideBySide(stage));
+    }
+}

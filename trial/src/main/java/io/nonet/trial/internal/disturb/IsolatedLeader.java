@@ -1,0 +1,32 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.link.Partition;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import java.util.Optional;
+
+/** Cuts the leader of Consul or Nomad off from all other nodes until there is another. */
+public record IsolatedLeader(Agent agent) implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.quorumWithoutOne(topology, agent);
+    }
+
+    @Override
+    public void run(Stage stage) {
+        AgentSystem system = LeaderFaults.system(stage, agent);
+        NodeSpec leader = LeaderFaults.leader(stage, system);
+        LeaderFaults.untilNewLeader(
+                stage, system, leader, NetworkFault.drop(Partition.isolate(stage.cluster.topology(), leader.name())));
+    }
+}

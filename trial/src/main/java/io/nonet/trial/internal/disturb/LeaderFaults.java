@@ -1,0 +1,79 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.Injection;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Service;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.trial.internal.jobs.Waits;
+import java.util.List;
+
+/** Steps that the disturbances of a leader share. */
+public final class LeaderFaults {
+    private LeaderFaults() {}
+
+    /**
+     * Makes another server lead Nomad if this client does. A new leader waits five minutes for a client that it has not heard from, which
+     * says nothing about a job.
+     */
+    public static void moveNomadsLeaderFrom(Stage stage, NodeSpec client) {
+        AgentSystem nomad = stage.cluster.nomadSystem();
+        if (!client.is(Role.NOMAD_SERVER)) {
+            return;
+        }
+        stage.story.warn(
+                "These clients are servers, too, and Nonet took away only one that did not lead Nomad. If the leader's machine is"
+                        + " lost, Nomad replaces its tasks five minutes later; nonet scenario run lost-machine shows that.");
+        if (!agreedLeader(stage, nomad).equals(client)) {
+            return;
+        }
+        List<NodeSpec> others = nomad.servers().stream()
+                .filter(server -> !server.equals(client))
+                .toList();
+        Fault stop = new ProcessFault(client.name(), Service.NOMAD, Action.KILL);
+        try (Injection injection =
+                stage.story.step("move Nomad's leadership away from " + client.name(), () -> Chaos.on(stage.cluster)
+                        .inject(stop))) {
+            stage.waits.forCluster(
+                    "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !nomad.leader(others)
+                            .equals(client)));
+            injection.heal();
+            injection.awaitHealed();
+        }
+        stage.story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> stage.cluster
+                .readiness()
+                .recover(Polling.READY_AGAIN));
+    }
+
+    public static AgentSystem system(Stage stage, Agent agent) {
+        return agent == Agent.CONSUL ? stage.cluster.consulSystem() : stage.cluster.nomadSystem();
+    }
+
+    public static void untilNewLeader(Stage stage, AgentSystem system, NodeSpec leader, Fault fault) {
+        List<NodeSpec> others = system.servers().stream()
+                .filter(server -> !server.equals(leader))
+                .toList();
+
+        stage.faults.withClusterFault(
+                fault,
+                () -> stage.waits.forCluster(
+                        "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !system.leader(others)
+                                .equals(leader))));
+    }
+
+    public static NodeSpec leader(Stage stage, AgentSystem system) {
+        return stage.victims.disturbs(agreedLeader(stage, system));
+    }
+
+    private static NodeSpec agreedLeader(Stage stage, AgentSystem system) {
+        return stage.story.await("wait until all servers name one leader", Polling.SOON, () -> Polling.await(
+                        "a leader that all servers agree on", Polling.SOON)
+                .until(system::leader, any -> true));
+    }
+}

@@ -1,0 +1,85 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.internal.Engines;
+import io.nonet.scenarios.workload.internal.Engines.Secret;
+import io.nonet.scenarios.workload.internal.SecretRead;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A template of a task that runs.
+ *
+ * @param task as it was before the disturbance
+ * @param owner the task's block in the job
+ */
+public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner, TemplateBlock block) {
+    /** Those of these groups that Nomad renders again. Each group counts as hit. */
+    public static List<LiveTemplate> in(Stage stage, List<Group> groups) {
+        List<LiveTemplate> found = new ArrayList<>();
+        for (Group group : groups) {
+            stage.victims.hits(group);
+            TrialJob job = stage.jobs.of(group);
+            job.running.running().stream()
+                    .filter(group::has)
+                    .flatMap(one -> Task.of(job.running.nomad(), one.id()).stream())
+                    .filter(task -> task.state().state().equals("running"))
+                    .forEach(task -> group.block().tasks().stream()
+                            .filter(owner -> owner.name().equals(task.name()))
+                            .forEach(owner -> owner.templates()
+                                    .forEach(block -> found.add(new LiveTemplate(job, group, task, owner, block)))));
+        }
+        found.removeIf(template -> template.block.isOnce());
+        return found;
+    }
+
+    /** The key-value secrets that it reads at fixed paths, each with a call that does. */
+    public List<Map.Entry<Secret, SecretRead>> secrets(Engines engines) {
+        return block.secrets().get().stream()
+                .flatMap(read -> engines.find(read).map(secret -> Map.entry(secret, read)).stream())
+                .toList();
+    }
+
+    public Machine client() {
+        return job.running.cluster().machine(task.allocation().nodeName());
+    }
+
+    public boolean hasNewEvent(String words) {
+        return task.reload().state().events().stream()
+                .anyMatch(event -> !task.state().events().contains(event)
+                        && event.displayMessage().contains(words));
+    }
+
+    /** Nomad does not watch the templates of a task if none of them has to tell it of a change. */
+    public boolean isWatched() {
+        return owner.templates().stream().anyMatch(TemplateBlock::tellsItsTask);
+    }
+
+    /** When its file was written. */
+    public String rendered() {
+        String name = block.destination().replaceFirst(".*/", "").replaceAll("\\$\\{[^}]*}", "*");
+        String folder = "/var/lib/nomad/alloc/" + task.allocation().id() + "/";
+        return client().exec(
+                        Polling.SOON,
+                        List.of(
+                                "find",
+                                folder + task.name(),
+                                folder + "alloc",
+                                "-name",
+                                "usr",
+                                "-prune",
+                                "-o",
+                                "-name",
+                                name,
+                                "-printf",
+                                "%T@"))
+                .stdout();
+    }
+}

@@ -1,0 +1,25 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Optional;
+
+/** Cuts the power of a client until the jobs run elsewhere. */
+public final class LostClient implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.spareClient(topology);
+    }
+
+    @Override
+    public void run(Stage stage) {
+        ClientFaults.untilReplaced(stage, stage.faults::powerCut, stage.comeback::awaitRequestsWithout);
+    }
+}

@@ -1,0 +1,69 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.Fault;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Kills Consul for longer than templates retry: all agents, the servers first, so that Nonet's clients keep the instances that they know. */
+public final class LostConsul implements Disturber {
+    /** 13 attempts take 4 s. The rest is for tasks that ask Consul themselves. */
+    private static final Duration FOR_CONSUL = Duration.ofSeconds(15);
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.consul(topology);
+    }
+
+    @Override
+    public boolean needsShortTimers() {
+        return true;
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        List<LiveTemplate> templates = LiveTemplate.in(stage, stage.victims.aimAt(any -> true)).stream()
+                .filter(one -> one.block().calls().stream()
+                        .anyMatch(call -> call.source().isConsul()))
+                .toList();
+        Topology topology = stage.cluster.topology();
+        topology.nodes().forEach(stage.victims::disturbs);
+        List<Fault> kills = Stream.concat(topology.consulServers().stream(), topology.nomadClients().stream())
+                .distinct()
+                .<Fault>map(node -> new ProcessFault(node.name(), Service.CONSUL, ProcessFault.Action.KILL))
+                .toList();
+        stage.faults.withFaults(kills, "Consul was killed on all servers and clients", () -> {
+            long since = stage.cluster.timeline().nanos();
+            LongOutage.await(stage, templates, "Consul", FOR_CONSUL, ShortTimers.OF_CONSUL);
+            // Only these: when Consul returns it lists no instance until their checks have run, whatever the job is
+            // like.
+            stage.setup.requestsSince(since).forEach(some -> stage.jobs.groups().stream()
+                    .filter(some.probe()::reaches)
+                    .forEach(group -> some.judge(Kind.INDIRECT, 2, stage.limits, request -> false)
+                            .forEach(finding -> stage.notes.found(stage.jobs.of(group), finding))));
+        });
+        stage.faults.checkErrors().stream()
+                .findFirst()
+                .ifPresent(error -> stage.jobs.all.forEach(job -> stage.notes.notShown(
+                        job,
+                        "your check failed while Consul was down, and Nonet cannot tell whether the check itself needs Consul ("
+                                + error + ")")));
+    }
+}

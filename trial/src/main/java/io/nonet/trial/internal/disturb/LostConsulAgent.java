@@ -1,0 +1,35 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Service;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.Optional;
+
+/** Kills a client's Consul agent until Consul has noticed it. */
+public final class LostConsulAgent implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT, Trait.HITS_CLIENT);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.consul(topology).or(() -> NodeNeeds.quorumWithoutAClient(topology));
+    }
+
+    @Override
+    public void run(Stage stage) {
+        String client = stage.victims.pickClient(any -> true).name();
+        stage.faults.withClusterFault(
+                new ProcessFault(client, Service.CONSUL, ProcessFault.Action.KILL),
+                () -> stage.waits.forCluster(
+                        "Consul reports " + client + " as failed",
+                        Waits.RECOVERY,
+                        Waits.that(() -> stage.cluster.consul().agent().members().stream()
+                                .noneMatch(member -> member.name().equals(client) && member.isAlive()))));
+    }
+}

@@ -1,0 +1,32 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.NetworkFault;
+import io.nonet.chaos.link.Effect;
+import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import java.util.Optional;
+
+/** Loses some of the UDP datagrams between a client and all other nodes. */
+public final class LostDatagrams implements Disturber {
+    private static final int LOSS_PERCENT = 30;
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.consul(topology).or(() -> NodeNeeds.quorumWithoutAClient(topology));
+    }
+
+    @Override
+    public void run(Stage stage) {
+        Partition links = ClientFaults.links(stage, stage.victims.pickClient(any -> true));
+        Scope datagrams = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);
+        stage.faults.withClusterFault(NetworkFault.of(links, datagrams, new Effect.Loss(LOSS_PERCENT)), () -> {});
+    }
+}

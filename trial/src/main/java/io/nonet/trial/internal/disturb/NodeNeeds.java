@@ -1,0 +1,43 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import java.util.Optional;
+
+/** What disturbances need of a topology. Each method says what it lacks; empty if nothing. */
+public final class NodeNeeds {
+    private NodeNeeds() {}
+
+    public static Optional<String> consul(Topology topology) {
+        return topology.hasConsul() ? Optional.empty() : Optional.of("Consul");
+    }
+
+    /** A client to move to. */
+    public static Optional<String> secondClient(Topology topology) {
+        return atLeast(topology, Role.NOMAD_CLIENT, 2);
+    }
+
+    /** Servers that can elect another leader. */
+    public static Optional<String> quorumWithoutOne(Topology topology, Agent agent) {
+        return (agent == Agent.CONSUL ? consul(topology) : Optional.<String>empty())
+                .or(() -> atLeast(topology, agent.servers(), 3));
+    }
+
+    /** A fault of a client must not hit the only server. */
+    public static Optional<String> quorumWithoutAClient(Topology topology) {
+        return topology.agents().stream()
+                .filter(agent -> topology.nomadClients().stream().anyMatch(client -> client.is(agent.servers())))
+                .flatMap(agent -> quorumWithoutOne(topology, agent).stream())
+                .findFirst();
+    }
+
+    /** All that it takes to lose a client until the jobs run elsewhere. */
+    public static Optional<String> spareClient(Topology topology) {
+        return secondClient(topology).or(() -> quorumWithoutAClient(topology));
+    }
+
+    private static Optional<String> atLeast(Topology topology, Role role, int least) {
+        return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
+    }
+}

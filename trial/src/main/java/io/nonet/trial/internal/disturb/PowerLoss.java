@@ -1,0 +1,30 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.Task;
+import java.util.List;
+
+/** Follows the tasks of machines that lose their power and return. */
+public final class PowerLoss {
+    private PowerLoss() {}
+
+    public static List<Task> tasksOn(Stage stage, List<NodeSpec> nodes) {
+        return stage.jobs.all.stream()
+                .flatMap(job -> nodes.stream()
+                        .flatMap(node -> job.running.runningOn(node).stream())
+                        .flatMap(one -> Task.of(job.running.nomad(), one.id()).stream()))
+                .filter(task -> task.state().state().equals("running"))
+                .toList();
+    }
+
+    /** Until a client reports, the servers call its dead tasks running. */
+    public static void awaitNews(Stage stage, List<Task> before) {
+        stage.waits.until("Nomad knows that the tasks have ended", Waits.RECOVERY, Waits.that(() -> before.stream()
+                .allMatch(task -> {
+                    Task now = task.reload();
+                    return now.allocation().isEnded()
+                            || !now.state().events().equals(task.state().events());
+                })));
+    }
+}

@@ -1,0 +1,31 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Service;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.List;
+import java.util.Optional;
+
+/** Restarts a client's Docker engine. */
+public final class RestartedDocker implements Disturber {
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.ENDS_TASKS);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(groups, group -> group.block().uses("docker"), "no task uses the driver docker");
+    }
+
+    @Override
+    public void run(Stage stage) {
+        NodeSpec client = stage.victims.pickClient(group -> group.block().uses("docker"));
+        stage.faults.withFault(new ProcessFault(client.name(), Service.DOCKERD, ProcessFault.Action.RESTART), () -> {});
+    }
+}

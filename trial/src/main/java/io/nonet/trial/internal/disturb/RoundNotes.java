@@ -1,0 +1,61 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.observe.CheckRuns;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a disturbance has seen: that it took effect, and what only it can tell about the jobs. */
+public final class RoundNotes {
+    private final CheckRuns check;
+    private final Map<TrialJob, List<Finding>> findings = new HashMap<>();
+    private final List<String> evidence = new ArrayList<>();
+    private final Map<ServiceProbe, String> failing = new HashMap<>();
+
+    public RoundNotes(CheckRuns check) {
+        this.check = check;
+    }
+
+    public void found(TrialJob job, Finding finding) {
+        findings.computeIfAbsent(job, any -> new ArrayList<>()).add(finding);
+    }
+
+    public List<Finding> findings(TrialJob job) {
+        return findings.getOrDefault(job, List.of()).stream().distinct().toList();
+    }
+
+    public void notShown(TrialJob job, String why) {
+        found(job, Findings.note(Findings.NOT_SHOWN, "Not shown for job " + job.id() + ": " + why + "."));
+    }
+
+    /** Records what shows that the disturbance took effect. From now on the user's check runs. */
+    public void tookEffect(String proof) {
+        evidence.add(proof);
+        check.begin();
+    }
+
+    /** What shows that the disturbance took effect. */
+    public String evidence() {
+        return String.join("; ", evidence);
+    }
+
+    /** The probes whose requests did not succeed again, each with how they failed. */
+    public Map<ServiceProbe, String> failing() {
+        return Collections.unmodifiableMap(failing);
+    }
+
+    public boolean hasFailure() {
+        return !failing.isEmpty() || findings.values().stream().anyMatch(Findings::anyFailure);
+    }
+
+    /** Remembers how the requests of a probe failed when they should have succeeded again, the first time that they did. */
+    public void stillFails(ServiceProbe probe, String how) {
+        failing.putIfAbsent(probe, how);
+    }
+}

@@ -1,0 +1,74 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.SealFault;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Seals Vault while Nomad starts new instances, until these have asked for their tokens in vain. */
+public final class SealedVault {
+    /** Longer than the outage that a result accepts unasked, and long enough for Nomad to stop further instances if it would. */
+    private static final Duration AFTER_THE_FIRST = Duration.ofSeconds(10);
+
+    private SealedVault() {}
+
+    /** @param action makes Nomad start new instances */
+    public static void during(Stage stage, Runnable action) {
+        Set<String> old = stage.jobs.all.stream()
+                .flatMap(job -> job.running.allocations().stream())
+                .map(Allocation::id)
+                .collect(Collectors.toSet());
+        stage.faults.during(new SealFault(stage.cluster.vault().machine().node().name()), () -> {
+            action.run();
+            List<TrialJob> hit = stage.jobs.groups().stream()
+                    .filter(group -> group.usesVault() && !stage.victims.spared(group))
+                    .map(stage.jobs::of)
+                    .distinct()
+                    .toList();
+            stage.waits.until("new instances need their tokens", Waits.RECOVERY, Waits.that(() -> hit.stream()
+                    .allMatch(job -> withoutToken(job, old).isPresent()
+                            || !job.unplaced().isEmpty())));
+            stage.waits.hold("Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
+            for (TrialJob job : hit) {
+                Optional<Allocation> waiting = withoutToken(job, old);
+                stage.notes.found(
+                        job,
+                        waiting.map(
+                                        one -> Findings.note(
+                                                "no-token",
+                                                "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed; --hold seals it for longer."))
+                                .orElseGet(() -> Findings.note(
+                                        Findings.NOT_SHOWN,
+                                        "The seal was not shown to matter: no new instance of job " + job.id()
+                                                + " needed a token meanwhile.")));
+                waiting.ifPresent(one -> stage.notes.tookEffect(Phrases.name(one) + " got no token"));
+            }
+        });
+    }
+
+    /** A new allocation with a task that has got as far as its token, and has not started. */
+    private static Optional<Allocation> withoutToken(TrialJob job, Set<String> old) {
+        return job.running.allocations().stream()
+                .filter(one -> !old.contains(one.id()))
+                .filter(one -> job.groups.stream()
+                        .filter(group -> group.has(one))
+                        .flatMap(group -> group.block().tasks().stream())
+                        .filter(TaskBlock::usesVault)
+                        .flatMap(task -> Stream.ofNullable(one.taskStates().get(task.name())))
+                        .map(state -> state.events().stream()
+                                .map(TaskState.Event::type)
+                                .toList())
+                        .anyMatch(events -> events.contains("Task Setup") && !events.contains("Started")))
+                .findFirst();
+    }
+}

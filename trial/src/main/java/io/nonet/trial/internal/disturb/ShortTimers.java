@@ -1,0 +1,155 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.cluster.Service;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Port;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.config.MachineFile;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Makes templates feel in seconds what happens to Consul and Vault. They read a key-value secret again only after minutes or days, which Nomad has no
+ * setting for. So a proxy on each client shortens the lease in Vault's answers. The pauses between retries are shortened, too; their
+ * number stays.
+ */
+public final class ShortTimers implements AutoCloseable {
+    public static final Duration LEASE = Duration.ofSeconds(5);
+
+    public static final String OF_CONSUL =
+            "Nonet shortened a timer that is not the job's own: templates give Consul up within seconds, not after 5 min.";
+
+    public static final String OF_VAULT =
+            "Nonet shortened timers that are not the job's own: templates read their secrets every " + LEASE.toSeconds()
+                    + " s, not every 5 min (version 2) or as their lease says (version 1), and give up within about 1 min, not 6.";
+
+    private static final String SERVICE = "/etc/service/vault-leases";
+
+    /** Its name comes before those of the user's files, so a block {@code template} there wins. */
+    private static final String SETTINGS = "/etc/nomad.d/short-timers.hcl";
+
+    private static final int PORT = 8299;
+
+    private final Cluster cluster;
+    private boolean isApplied;
+
+    public ShortTimers(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Restarts the clients' agents with them, unless they have them. Returns whether the jobs are healthy then. */
+    public boolean apply(TrialJobs jobs, boolean wereHealthy) {
+        if (isApplied) {
+            return wereHealthy;
+        }
+        isApplied = true;
+        new Story(cluster.timeline())
+                .step(
+                        "shorten the clients' timers for templates",
+                        () -> restartAfter(client -> {
+                            client.write(List.of(settings()));
+                            if (!cluster.topology().vault()) {
+                                return;
+                            }
+                            client.write(proxy());
+                            client.run(
+                                    Polling.READY_AGAIN,
+                                    "cannot start the proxy for Vault",
+                                    List.of("/usr/local/lib/nonet/wait-for", "port", Integer.toString(PORT)));
+                        }));
+        // A template that gets a new certificate at each start of the agent restarts its task within its splay.
+        new Waits(cluster.timeline()).hold("templates were rendered again", LEASE);
+        return wereHealthy
+                && jobs.awaitHealthy("the jobs are healthy and stay so", Waits.RECOVERY)
+                        .isEmpty();
+    }
+
+    private List<MachineFile> proxy() {
+        String proxy =
+                """
+                daemon off; master_process off; pid nginx.pid; events {}
+                http {
+                  log_format calls '$status $request_method $uri';
+                  access_log calls calls;
+                  server {
+                    listen 127.0.0.1:%1$d;
+                    location / {
+                      proxy_pass https://%2$s:%3$d;
+                      proxy_set_header Accept-Encoding "";
+                      sub_filter_types application/json;
+                      sub_filter '"renewable":false,"lease_duration":0,' '"renewable":false,"lease_duration":%4$d,';
+                      sub_filter '"renewable":false,"lease_duration":2764800,' '"renewable":false,"lease_duration":%4$d,';
+                    }
+                  }
+                }
+                """.formatted(PORT, cluster.vault().machine().address(), Port.VAULT_HTTPS.number(), LEASE.toSeconds());
+        return List.of(
+                new MachineFile(SERVICE + "/nginx.conf", proxy, 0600),
+                new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
+    }
+
+    private MachineFile settings() {
+        Topology topology = cluster.topology();
+        String settings = """
+                %s
+                client {
+                  template {
+                    %s
+                    consul_retry %s
+                    vault_retry %<s
+                  }
+                }
+                """.formatted(
+                        topology.vault() ? "vault { address = \"http://127.0.0.1:" + PORT + "\" }" : "",
+                        topology.acl() && VersionFacts.TEMPLATES_MAY_USE_TOKEN.holdsIn(topology)
+                                ? "use_client_consul_token = true"
+                                : "",
+                        "{\nbackoff = \"250ms\"\nmax_backoff = \"250ms\"\n}");
+        return new MachineFile(SETTINGS, settings, 0600);
+    }
+
+    /** The number of reads by a client's templates that Vault has not answered. */
+    public static long failedReads(Machine client) {
+        return Long.parseLong(
+                client.exec(Polling.SOON, List.of("grep", "-cP", "^502 GET /v1/(?!sys/|auth/)", SERVICE + "/calls"))
+                        .stdout()
+                        .strip());
+    }
+
+    private void restartAfter(Consumer<Machine> change) {
+        Parallel.forEach(cluster.topology().nomadClients(), client -> {
+            change.accept(cluster.machine(client));
+            cluster.machine(client).services().restart(Service.NOMAD);
+        });
+        cluster.readiness().recover(Polling.READY_AGAIN);
+    }
+
+    /** Restores the usual timers, also on an interrupted thread. */
+    @Override
+    public void close() {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            if (isApplied) {
+                new Story(cluster.timeline())
+                        .step(
+                                "restore the clients' timers for templates",
+                                () -> restartAfter(client -> client.run(
+                                        Polling.SOON,
+                                        "cannot remove the short timers",
+                                        List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS))));
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.CheckRuns;
+import io.nonet.trial.internal.round.Limits;
+import java.util.Deque;
+import java.util.Random;
+
+/** What a disturbance works with in one round. */
+public final class Stage {
+    /** When the disturbance began, on the timeline. */
+    public final long begin;
+
+    public final Setup setup;
+    public final Cluster cluster;
+    public final Story story;
+    public final Waits waits;
+    public final TrialJobs jobs;
+    public final Limits limits;
+
+    public final Victims victims;
+    public final FaultSteps faults;
+    public final Comeback comeback;
+    public final RoundNotes notes;
+
+    private final Deque<Runnable> toUndo;
+
+    /** @param toUndo gets what must be undone after the verdict, the last change first */
+    public Stage(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo) {
+        this.setup = setup;
+        this.cluster = setup.cluster();
+        this.begin = cluster.timeline().nanos();
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+        this.jobs = setup.jobs();
+        this.limits = setup.limits();
+        this.victims = new Victims(setup, random);
+        this.notes = new RoundNotes(check);
+        this.faults = new FaultSteps(setup, check, notes);
+        this.comeback = new Comeback(setup, notes, begin);
+        this.toUndo = toUndo;
+    }
+
+    /** Takes back a change that must stay until the jobs are judged. */
+    public void undoAfterVerdict(Runnable undo) {
+        toUndo.push(undo);
+    }
+}

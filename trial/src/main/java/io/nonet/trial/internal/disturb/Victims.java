@@ -1,0 +1,134 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.round.Group;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Picks the groups, tasks and clients that a disturbance hits, and knows which it has not hit yet. */
+public final class Victims {
+    public final Random random;
+
+    private final Setup setup;
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final Set<Group> aimedAt = new LinkedHashSet<>();
+    private final Set<Group> hit = new HashSet<>();
+    private final Map<Group, Deque<String>> tasksLeft = new LinkedHashMap<>();
+
+    public Victims(Setup setup, Random random) {
+        this.setup = setup;
+        this.cluster = setup.cluster();
+        this.jobs = setup.jobs();
+        this.random = random;
+    }
+
+    /** Aims at these of the groups, or only at those with the user's service if there are any. Returns those that were not hit yet. */
+    public List<Group> aimAt(Predicate<Group> which) {
+        List<Group> all = jobs.groups().stream().filter(which).toList();
+        List<Group> chosen = all.stream()
+                .filter(group -> setup.service().filter(group::provides).isPresent())
+                .toList();
+        aimedAt.addAll(chosen.isEmpty() ? all : chosen);
+        return missed();
+    }
+
+    /** The groups that the disturbance aims at, and has not hit yet. */
+    private List<Group> missed() {
+        return aimedAt.stream().filter(group -> !hit.contains(group)).toList();
+    }
+
+    public void hits(Group group) {
+        hit.add(group);
+    }
+
+    /** Whether the disturbance hits single groups, and not this one. */
+    public boolean spared(Group group) {
+        return !aimedAt.isEmpty() && !hit.contains(group);
+    }
+
+    /** Picks the client that runs most of the groups that were not hit yet, and most of their instances; at random among equals. */
+    public NodeSpec pickClient(Predicate<Group> which) {
+        List<Group> groups = aimAt(which);
+        List<Allocation> running = jobs.running();
+        Map<String, List<Allocation>> byClient = running.stream()
+                .filter(allocation -> groups.stream().anyMatch(group -> group.has(allocation)))
+                .collect(Collectors.groupingBy(Allocation::nodeName, TreeMap::new, Collectors.toList()));
+        List<String> clients = new ArrayList<>(byClient.keySet());
+        Collections.shuffle(clients, random);
+        if (clients.size() > 1) {
+            clients.removeIf(this::runsNeededVault);
+        }
+        List<Allocation> there = clients.stream()
+                .map(byClient::get)
+                .max(Comparator.comparingLong((List<Allocation> own) -> groups.stream()
+                                .filter(group -> own.stream().anyMatch(group::has))
+                                .count())
+                        .thenComparingInt(List::size))
+                .orElseThrow(() -> new InconclusiveException("no client runs an instance that could be disturbed"));
+        String client = there.get(0).nodeName();
+        jobs.groups().stream()
+                .filter(which)
+                .filter(group -> running.stream()
+                        .anyMatch(one -> group.has(one) && one.nodeName().equals(client)))
+                .forEach(this::hits);
+        return disturbs(cluster.topology().node(client));
+    }
+
+    /** Whether a node has the cluster's only Vault server, and a job needs that. */
+    public boolean runsNeededVault(String node) {
+        return cluster.topology().vaultNode().map(NodeSpec::name).equals(Optional.of(node))
+                && jobs.groups().stream().anyMatch(Group::usesVault);
+    }
+
+    /** From now on, trouble with this node is the disturbance's doing. Returns the node. */
+    public NodeSpec disturbs(NodeSpec node) {
+        setup.disturbed().add(node.name());
+        if (node.is(Role.NOMAD_CLIENT)) {
+            cluster.askServersOtherThan(node);
+        }
+        return node;
+    }
+
+    /** Aims at each lasting task of the groups. Returns the names of those that were not hit yet; remove each that you hit. */
+    public Map<Group, Deque<String>> aimAtTasks() {
+        aimAt(any -> true).forEach(group -> tasksLeft.putIfAbsent(group, new ArrayDeque<>(group.lastingTasks())));
+        return Collections.unmodifiableMap(tasksLeft);
+    }
+
+    /** What the disturbance aims at and has not hit yet, in words, for each group that has such a thing. */
+    public Map<Group, List<String>> left() {
+        Map<Group, List<String>> left = new LinkedHashMap<>();
+        missed().forEach(group -> left.put(group, List.of(group.toString())));
+        tasksLeft.forEach((group, tasks) -> {
+            if (!tasks.isEmpty()) {
+                left.putIfAbsent(
+                        group,
+                        tasks.stream()
+                                .sorted()
+                                .map(task -> "task " + task + " of " + group)
+                                .toList());
+            }
+        });
+        return left;
+    }
+}

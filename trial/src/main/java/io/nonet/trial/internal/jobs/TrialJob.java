@@ -1,0 +1,211 @@
+package io.nonet.trial.internal.jobs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.Evaluation;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.scenarios.workload.internal.ClientProperties;
+import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.scenarios.workload.internal.Mounts;
+import io.nonet.scenarios.workload.internal.Placement;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** One job of a trial on one cluster. Its methods ask Nomad and Consul, and throw a {@link ClientException} if these do not answer. */
+public final class TrialJob {
+    /** The name of its file. */
+    public final String file;
+
+    public final RunningJob running;
+    public final JobModel model;
+    public final List<Group> groups;
+    public final Substitutes substitutes;
+    public final JobNeeds.Dispatch dispatch;
+
+    public TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
+        JobSpec spec = planned.spec();
+        this.file = file.name();
+        this.substitutes = planned.substitutes();
+        this.dispatch = file.needs().dispatch();
+        this.running = new RunningJob(cluster, spec);
+        this.model = JobModel.of(spec, file.name(), file.hcl());
+        this.groups = model.groups().stream()
+                .map(group -> Group.of(
+                        model,
+                        group,
+                        planned.counts().getOrDefault(group.name(), 0),
+                        JobParts.scheduler(cluster.topology())))
+                .filter(group -> group.count() > 0)
+                .toList();
+    }
+
+    public String id() {
+        return running.id();
+    }
+
+    public JobSpec spec() {
+        return running.spec();
+    }
+
+    public int count() {
+        return groups.stream().mapToInt(group -> group.count()).sum();
+    }
+
+    public boolean isSystem() {
+        return model.isSystem();
+    }
+
+    public boolean isBatch() {
+        return model.isBatch();
+    }
+
+    /** The only client that a group's constraints allow, in a cluster of several. */
+    public Optional<NodeSpec> onlyClientOf(Group group) {
+        Topology topology = running.cluster().topology();
+        JsonNode json = spec().json().at(group.block().origin().pointer());
+        List<NodeSpec> allowed = ClientProperties.allowing(topology, spec().json(), json).stream()
+                .filter(client -> Mounts.volumes(json).stream().allMatch(name -> mayHaveVolume(topology, client, name)))
+                .toList();
+        return allowed.size() == 1 && topology.nomadClients().size() > 1 && !isSystem()
+                ? Optional.of(allowed.get(0))
+                : Optional.empty();
+    }
+
+    private static boolean mayHaveVolume(Topology topology, NodeSpec client, String name) {
+        Predicate<NodeSpec> has = node -> node.client().hostVolumes().stream()
+                .anyMatch(volume -> volume.name().equals(name));
+        return has.test(client) || topology.nomadClients().stream().noneMatch(has);
+    }
+
+    public boolean deploymentMayHang() {
+        return isSystem()
+                && VersionFacts.SYSTEM_DEPLOYMENTS_HANG.holdsIn(
+                        running.cluster().topology());
+    }
+
+    public boolean looksUp(TrialJob other) {
+        return groups.stream().anyMatch(group -> other.groups.stream().anyMatch(group::looksUp));
+    }
+
+    /** Why not all instances are healthy; empty if they are, and no others run. */
+    public Optional<String> shortcomings() {
+        return shortcomings(allocation -> true, Map.of());
+    }
+
+    /**
+     * The same for some of the allocations.
+     *
+     * @param excused the groups that need only the instances that Nomad has placed
+     */
+    public Optional<String> shortcomings(Predicate<Allocation> counts, Map<Group, String> excused) {
+        List<AllocationHealth> all = running.health();
+        List<String> found = new ArrayList<>();
+        for (Group group : groups) {
+            List<AllocationHealth> own = all.stream()
+                    .filter(health -> group.has(health.allocation()) && counts.test(health.allocation()))
+                    .map(group::withTasks)
+                    .toList();
+            long healthy = own.stream().filter(AllocationHealth::isHealthy).count();
+            long placed =
+                    own.stream().filter(health -> isPlaced(health.allocation())).count();
+            long wanted = excused.containsKey(group) ? placed : group.count();
+            if (healthy != wanted || placed != wanted) {
+                found.add(group + " has " + healthy + " of " + group.count() + " healthy instances" + why(group, own));
+            }
+        }
+        return found.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", found));
+    }
+
+    private String why(Group group, List<AllocationHealth> own) {
+        String unplaced = unplaced().get(group);
+        if (unplaced != null) {
+            return ": Nomad cannot place more (" + unplaced + ")";
+        }
+        return own.stream()
+                .filter(health -> !health.isHealthy()
+                        && health.allocation().desiredStatus().equals("run"))
+                .max(Comparator.comparingLong(health -> health.allocation().createIndex()))
+                .map(health -> ": " + Phrases.name(health.allocation()) + " is not, since "
+                        + String.join(", ", health.shortcomings())
+                                .replaceFirst("^(?=pending|failed|complete)", "it is "))
+                .orElse("");
+    }
+
+    /** The groups of which Nomad cannot place an allocation now, each with the reason. */
+    public Map<Group, String> unplaced() {
+        List<Evaluation> evaluations = running.nomad().jobs().history(id()).evaluations();
+        Map<Group, String> reasons = new LinkedHashMap<>();
+        if (evaluations.stream().anyMatch(evaluation -> evaluation.status().equals("blocked"))) {
+            // The scheduler's latest run tells: a blocked evaluation may be older than the placement.
+            Map<String, PlacementFailure> failed = evaluations.stream()
+                    .filter(evaluation -> evaluation.status().equals("complete")
+                            || !evaluation.failedGroups().isEmpty())
+                    .max(Comparator.comparingLong(Evaluation::modifyIndex))
+                    .map(Evaluation::failedGroups)
+                    .orElse(Map.of());
+            for (Group group : groups) {
+                PlacementFailure failure = failed.get(group.name());
+                if (failure != null) {
+                    reasons.put(group, Placement.error(spec(), failure));
+                }
+            }
+        }
+        return reasons;
+    }
+
+    /** The groups that do without an instance while its client is out of reach: by their own wish, or for lack of room. */
+    public Map<Group, String> notReplaced() {
+        Map<Group, String> reasons = unplaced();
+        groups.stream()
+                .filter(Group::waitsForItsClient)
+                .forEach(group -> reasons.put(group, "it waits for its client"));
+        return reasons;
+    }
+
+    /** Whether an allocation has failed that Nomad will never replace, since its group turns rescheduling off. */
+    public boolean isGivenUp() {
+        List<Allocation> all = running.allocations();
+        return !isSystem()
+                && groups.stream().anyMatch(group -> {
+                    GroupBlock.Reschedule policy = group.block().reschedule();
+                    return !policy.isUnlimited().orElse(true)
+                            && policy.attempts().orElse(0) == 0
+                            && all.stream()
+                                            .filter(group::has)
+                                            .filter(TrialJob::isPlaced)
+                                            .count()
+                                    < group.count()
+                            && all.stream()
+                                    .anyMatch(one -> group.has(one)
+                                            && one.clientStatus().equals("failed")
+                                            && one.desiredStatus().equals("run"));
+                });
+    }
+
+    /** Whether an allocation should run, and does or is about to. */
+    public static boolean isPlaced(Allocation allocation) {
+        return allocation.desiredStatus().equals("run")
+                && (allocation.isRunning() || allocation.clientStatus().equals("pending"));
+    }
+}

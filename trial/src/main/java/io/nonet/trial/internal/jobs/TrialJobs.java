@@ -1,0 +1,280 @@
+package io.nonet.trial.internal.jobs;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobTimes;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.scenarios.workload.StartWatch;
+import io.nonet.scenarios.workload.TaskEndedException;
+import io.nonet.scenarios.workload.internal.ClosedPorts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Reach;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
+public final class TrialJobs {
+    private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
+
+    /** In the order of their files. */
+    public final List<TrialJob> all;
+
+    private final Cluster cluster;
+    private final Story story;
+    private final Waits waits;
+
+    private TrialJobs(Cluster cluster, List<TrialJob> all) {
+        this.cluster = cluster;
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+        this.all = List.copyOf(all);
+    }
+
+    /**
+     * Gives the jobs what they need, and has Nomad plan them.
+     *
+     * @throws JobFileException if the clients cannot run a job, or two have the same id
+     */
+    public static TrialJobs plan(Cluster cluster, List<AdaptedJob> jobs) {
+        Story story = new Story(cluster.timeline());
+        Map<String, TrialJob> byId = new LinkedHashMap<>();
+        for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
+            JobFile file = job.file();
+            PlannedJob planned = story.step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, job));
+            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, file, planned));
+            if (other != null) {
+                throw new JobFileException(
+                        file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
+            }
+        }
+        return new TrialJobs(cluster, List.copyOf(byId.values()));
+    }
+
+    public List<Group> groups() {
+        return all.stream().flatMap(job -> job.groups.stream()).toList();
+    }
+
+    public TrialJob of(Group group) {
+        return all.stream()
+                .filter(job -> job.groups.contains(group))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The number of instances of a service. */
+    public int instances(String service) {
+        return groups().stream()
+                .filter(group -> group.provides(service))
+                .mapToInt(group -> group.count())
+                .sum();
+    }
+
+    /** The allocations of all jobs that run and should run. */
+    public List<Allocation> running() {
+        return all.stream().flatMap(job -> job.running.running().stream()).toList();
+    }
+
+    /** A sentence for each service that these groups look up, and that neither a job nor the cluster provides now. */
+    public List<String> missingServices(List<Group> asking) {
+        Set<String> inConsul = cluster.topology().hasConsul()
+                ? cluster.consul().catalog().services().keySet()
+                : Set.of();
+        List<ServiceBlock> provided =
+                groups().stream().flatMap(group -> group.services().stream()).toList();
+        return asking.stream()
+                .flatMap(group -> group.block().lookups().stream()
+                        .filter(lookup -> provided.stream().noneMatch(lookup::finds))
+                        .filter(lookup -> lookup.inNomad() || !inConsul.contains(lookup.service()))
+                        .map(lookup -> "Job " + group.job() + " looks up the service " + lookup.service() + " in "
+                                + lookup.provider() + ", which nobody provides. "
+                                + (groups().stream().anyMatch(other -> other.provides(lookup.service()))
+                                        ? "A job registers it with another provider."
+                                        : "Add the file of the job that does.")))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The jobs in waves: each looks up only jobs of earlier waves, or of its own if they look each other up in a circle.
+     *
+     * @param looksUp whether the first job looks up the second
+     */
+    public static <T> List<List<T>> waves(List<T> jobs, BiPredicate<T, T> looksUp) {
+        List<List<T>> waves = new ArrayList<>();
+        List<T> rest = new ArrayList<>(jobs);
+        while (!rest.isEmpty()) {
+            List<T> wave = rest.stream()
+                    .filter(job -> Reach.from(job, rest, looksUp).stream()
+                            .allMatch(
+                                    needed -> Reach.from(needed, rest, looksUp).contains(job)))
+                    .toList();
+            waves.add(wave);
+            rest.removeAll(wave);
+        }
+        return waves;
+    }
+
+    /**
+     * Starts the jobs, and waits until they are healthy, or done if they are batch jobs.
+     *
+     * @param awaitsDeployments whether also to wait until these have ended
+     * @return why a job does not start; empty if all did
+     * @throws JobFileException if the cluster has no room for all jobs together
+     */
+    public Optional<String> start(boolean awaitsDeployments) {
+        for (List<TrialJob> wave : waves(all, TrialJob::looksUp)) {
+            wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
+            for (TrialJob job : wave) {
+                Optional<String> problem = job.isBatch() ? awaitEnd(job) : awaitStart(job);
+                if (problem.isPresent()) {
+                    return Optional.of("Job " + job.id()
+                            + (job.isBatch() ? " does not complete: " : " does not start: ") + problem.get()
+                            + ClosedPorts.of(job.spec()).stream()
+                                    .map(sentence -> "\n" + sentence)
+                                    .collect(Collectors.joining()));
+                }
+            }
+        }
+        TrialJobs lasting = new TrialJobs(
+                cluster, all.stream().filter(job -> !job.isBatch()).toList());
+        Optional<String> problem = lasting.all.isEmpty()
+                ? Optional.empty()
+                : lasting.awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
+        if (problem.isEmpty() && awaitsDeployments) {
+            all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
+        }
+        return problem.map(words -> "The job does not stay healthy: " + words);
+    }
+
+    /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
+    private Optional<String> awaitEnd(TrialJob job) {
+        RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
+        AtomicReference<String> lastReport = new AtomicReference<>("");
+        StartWatch watch = new StartWatch(work, words -> story.step(words, () -> lastReport.set(". " + words)));
+        try {
+            return waits.until("job " + job.id() + " is done", LONGEST_WORK, () -> {
+                // Before the look, which then explains a failure.
+                boolean isOver = work.isOver();
+                watch.look();
+                long complete = work.allocations().stream()
+                        .filter(one -> one.clientStatus().equals("complete"))
+                        .count();
+                Optional<String> missing = Optional.of(
+                                complete + " of " + job.count() + " allocations have completed" + lastReport.get())
+                        .filter(any -> complete < job.count());
+                if (isOver
+                        && missing.isPresent()
+                        && work.allocations().stream()
+                                .anyMatch(one -> one.clientStatus().equals("failed"))) {
+                    throw new GivenUp(missing.get());
+                }
+                return missing;
+            });
+        } catch (TaskEndedException | GivenUp e) {
+            return Optional.of(Story.reason(e));
+        }
+    }
+
+    private Optional<String> awaitStart(TrialJob job) {
+        StartWatch watch = new StartWatch(job.running, words -> story.step(words, () -> {}));
+        Duration limit = Collections.max(List.of(Waits.RECOVERY, new JobTimes(job.spec()).startLimit()));
+        try {
+            // A task that ends at once may count as healthy for a moment.
+            Duration stableFor = all.size() == 1 ? Duration.ZERO : Duration.ofSeconds(1);
+            return waits.until("job " + job.id() + " is healthy", limit.plusSeconds(job.count()), stableFor, () -> {
+                watch.look();
+                job.unplaced().forEach((group, reason) -> {
+                    throw new JobFileException(
+                            job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
+                });
+                return job.shortcomings();
+            });
+        } catch (TaskEndedException e) {
+            return Optional.of(Story.reason(e));
+        }
+    }
+
+    /**
+     * Waits until all jobs are healthy, and stay so until their checks would have noticed a failure.
+     *
+     * @return what is still missing at the limit, or once Nomad has given a job up
+     */
+    public Optional<String> awaitHealthy(String what, Duration limit) {
+        Duration stableFor = all.stream()
+                .map(job -> new JobTimes(job.spec()).look())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        Duration extended =
+                limit.plusSeconds(all.stream().mapToInt(TrialJob::count).sum());
+        try {
+            return waits.until(what, extended, stableFor, () -> {
+                Optional<String> missing = all.stream()
+                        .flatMap(job -> job.shortcomings().stream())
+                        .reduce((some, more) -> some + "; " + more);
+                if (missing.isPresent() && all.stream().anyMatch(TrialJob::isGivenUp)) {
+                    throw new GivenUp(missing.get());
+                }
+                return missing;
+            });
+        } catch (GivenUp e) {
+            return Optional.of(Story.reason(e));
+        }
+    }
+
+    /**
+     * Waits until the deployment of a healthy job has ended. Until then Nomad does not replace the unknown tasks of an unreachable client
+     * ({@code updateByReschedulable} in {@code scheduler/reconcile_util.go} of Nomad 1.6.3), and the job would be blamed for it. Only warns
+     * if the deployment goes on, since one with {@code health_check = "manual"} waits for an operator.
+     */
+    private void awaitDeploymentEnd(TrialJob job) {
+        Duration limit = new JobTimes(job.spec()).minHealthyTime().plus(Polling.SOON);
+        waits.until("the deployment of job " + job.id() + " has ended", limit, Waits.that(() -> job.running
+                        .deployment()
+                        .filter(deployment -> deployment.status().equals("running"))
+                        .isEmpty()))
+                .ifPresent(
+                        missing -> story.warn(
+                                "Job " + job.id()
+                                        + ": its deployment has not ended. Nomad may not replace the tasks of an unreachable client during it."));
+    }
+
+    /** Removes the jobs from Nomad, which would count their failed allocations for new jobs of the same names. */
+    public void remove() {
+        all.forEach(job -> job.running.nomad().jobs().stop(job.id(), true));
+        waits.forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
+            cluster.nomad().collectGarbage();
+            List<Allocation> left = all.stream()
+                    .flatMap(job -> job.running.allocations().stream())
+                    .toList();
+            new Workarounds(cluster.topology(), cluster.nomad()).stopSkippedGroups(left);
+            return left.isEmpty();
+        }));
+    }
+
+    /** Ends a wait that is hopeless. */
+    private static final class GivenUp extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        GivenUp(String missing) {
+            super(missing);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.nonet.trial.internal.observe;
+
+import io.nonet.chaos.link.ServiceCatalog;
+import io.nonet.chaos.link.TaskTraffic;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Group;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A group that needs a service of another.
+ *
+ * @param wasSeen whether it has called; if not, its file only looks the service up
+ */
+public record Dependency(Group caller, String service, boolean wasSeen) {
+    /** Long enough for most tasks that call by a timer. */
+    private static final Duration TO_WATCH = Duration.ofSeconds(10);
+
+    /** Each service that a group could call: those with a port that it does not provide itself. */
+    public static Stream<ServiceBlock> candidates(Group caller, List<Group> groups) {
+        return groups.stream()
+                .flatMap(group -> group.services().stream())
+                .filter(service -> !service.hasVariableInName()
+                        && !caller.provides(service.name())
+                        && (!service.port().isEmpty() || service.proxy().isPresent()));
+    }
+
+    /** Watches who calls whom while Nonet's clients send their requests, and an action runs. */
+    public static List<Dependency> watch(Cluster cluster, TrialJobs jobs, Runnable meanwhile) {
+        List<TaskTraffic.Call> calls = new TaskTraffic(cluster).watch(() -> {
+            meanwhile.run();
+            new Waits(cluster.timeline())
+                    .hold("Nonet has watched who calls whom for " + TO_WATCH.toSeconds() + " s", TO_WATCH);
+        });
+        Map<String, List<String>> instances = new HashMap<>();
+        List<Allocation> running = jobs.running();
+        Set<Dependency> found = new LinkedHashSet<>();
+        for (Group caller : jobs.groups()) {
+            Set<String> targets = calls.stream()
+                    .filter(call -> running.stream()
+                            .anyMatch(one -> caller.has(one) && one.id().startsWith(call.allocation())))
+                    .map(TaskTraffic.Call::target)
+                    .collect(Collectors.toSet());
+            candidates(caller, jobs.groups()).forEach(service -> {
+                boolean wasSeen = !Collections.disjoint(
+                        targets, instances.computeIfAbsent(service.name(), new ServiceCatalog(cluster)::instances));
+                if (wasSeen || caller.block().lookups().stream().anyMatch(lookup -> lookup.finds(service))) {
+                    found.add(new Dependency(caller, service.name(), wasSeen));
+                }
+            });
+        }
+        return List.copyOf(found);
+    }
+
+    /** The caller, and then all groups that were seen to call it, themselves or through others. */
+    public List<Group> withTheirCallers(List<Dependency> all) {
+        List<Group> found = new ArrayList<>(List.of(caller));
+        for (int next = 0; next < found.size(); next++) {
+            for (Dependency other : all) {
+                if (other.wasSeen && found.get(next).provides(other.service) && !found.contains(other.caller)) {
+                    found.add(other.caller);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** A finding about it, from which the report draws its graph. */
+    public Finding mark(Finding finding) {
+        String name = caller.services().stream()
+                .map(ServiceBlock::name)
+                .findFirst()
+                .orElse(caller.job() + "/" + caller.name());
+        return new Finding(
+                finding.id(),
+                finding.kind(),
+                finding.text(),
+                finding.duration(),
+                Optional.of(new JobTried.Call(name, service)));
+    }
+}

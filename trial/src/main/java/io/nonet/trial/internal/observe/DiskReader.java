@@ -1,0 +1,110 @@
+package io.nonet.trial.internal.observe;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.Disk.File;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.Group;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks at the files of an allocation on its client. */
+public final class DiskReader {
+    private static final Pattern PATH = Pattern.compile("(?<![\\w.:/}$)-])(?:/[\\w.-]+)+(?![\\w.$-])");
+
+    /** Nomad, Consul, the system or any task write there. */
+    private static final Pattern OF_THE_NODE = Pattern.compile("/(?:var|var/lib|opt|tmp|var/tmp|\\.+)"
+            + "|/(?:bin|dev|etc|lib\\w*|proc|run|sbin|sys|usr|opt/(?:cni|consul|nomad)"
+            + "|var/(?:log|run|lib/(?:consul|containerd|docker|nomad)))(?:/.*)?|.*/\\.\\.(?:/.*)?");
+
+    private static final int MOST_PATHS = 100;
+
+    private DiskReader() {}
+
+    /**
+     * Looks at an allocation's files on its client. Leaves out what its templates write.
+     *
+     * @param since when the job was started, by the cluster's clock; older files were not written by it
+     */
+    public static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "files",
+                allocation.id(),
+                BigDecimal.valueOf(since.toEpochMilli(), 3).toPlainString(),
+                group.block().disk().moves() ? "1" : "0"));
+        arguments.addAll(hostPaths(group));
+        return parse(
+                allocation, AllocationsScript.run(cluster.machine(allocation.nodeName()), arguments), templates(group));
+    }
+
+    /**
+     * Reads what the script has printed.
+     *
+     * @param rendered the paths to leave out
+     */
+    public static Disk parse(Allocation allocation, Stream<String> lines, Set<String> rendered) {
+        List<Disk.Cut> cuts = new ArrayList<>();
+        Set<String> storages = new HashSet<>();
+        Map<String, File> files = new TreeMap<>();
+        lines.forEach(line -> {
+            String[] fields = line.split("\t", -1);
+            if (fields[0].equals("storage")) {
+                storages.add(storage(allocation, fields[1]));
+            } else if (fields[0].equals("cut")) {
+                cuts.add(new Disk.Cut(place(fields[1]), fields[2], fields[3]));
+            } else if (!rendered.contains(fields[5])) {
+
+                String storage = storage(allocation, fields[2]);
+                files.put(
+                        fields[5],
+                        new File(fields[5], place(fields[1]), storage, Long.parseLong(fields[3]), fields[4]));
+            }
+        });
+        return new Disk(allocation, storages, files, cuts);
+    }
+
+    private static Place place(String word) {
+        return Place.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));
+    }
+
+    /** Only an allocation's own disk can move to another client, and only the shared folder is on all. */
+    private static String storage(Allocation allocation, String name) {
+        return name.startsWith("disk ") || name.contains("nonet-shared/") ? name : allocation.nodeName() + " " + name;
+    }
+
+    /** The paths that tasks without a file system of their own name. Nothing else tells where on the client they write. */
+    public static List<String> hostPaths(Group group) {
+        return group.block().tasks().stream()
+                .filter(task -> task.driver().equals("raw_exec"))
+                .flatMap(task -> task.texts().get().stream())
+                .flatMap(text -> PATH.matcher(text).results().map(MatchResult::group))
+                .filter(path -> !OF_THE_NODE.matcher(path).matches())
+                .distinct()
+                .limit(MOST_PATHS)
+                .toList();
+    }
+
+    private static Set<String> templates(Group group) {
+        return group.block().tasks().stream()
+                .flatMap(task -> task.templates().stream().map(template -> {
+                    String destination = template.destination()
+                            .replace("${NOMAD_TASK_DIR}", "local")
+                            .replace("${NOMAD_ALLOC_DIR}", "../alloc")
+                            .replaceFirst("^(\\.?/)+", "");
+                    return destination.startsWith("../") ? destination.substring(3) : task.name() + "/" + destination;
+                }))
+                .collect(Collectors.toSet());
+    }
+}

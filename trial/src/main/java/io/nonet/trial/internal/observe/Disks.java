@@ -1,0 +1,98 @@
+package io.nonet.trial.internal.observe;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.verdict.DataLoss;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** Follows what the instances of the jobs write, from their start on. */
+public final class Disks {
+    /** Instances of a group are alike, and a look at one costs a command on its client. */
+    private static final int MOST_PER_GROUP = 12;
+
+    private static final int AT_ONCE = 4;
+
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final boolean isWanted;
+    private final Instant since;
+    /** What each allocation had when it was first seen healthy. */
+    private final Map<String, Disk> first = new ConcurrentHashMap<>();
+
+    private final Set<Group> withData = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Call it once the jobs are healthy, and before they get requests.
+     *
+     * @param isWanted if not, it looks at no file
+     */
+    public Disks(Cluster cluster, TrialJobs jobs, boolean isWanted) {
+        this.isWanted = isWanted;
+        this.cluster = cluster;
+        this.jobs = jobs;
+        this.since = jobs.running().stream()
+                .flatMap(allocation -> Stream.ofNullable(allocation.createTime()))
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        read();
+    }
+
+    /** The disks of the running instances. A group with more than twelve has none: nobody looked at them. */
+    public Map<Group, List<Disk>> read() {
+        List<Allocation> running = jobs.running();
+        Map<Group, List<Disk>> disks = new HashMap<>();
+        List<Runnable> looks = new ArrayList<>();
+        for (Group group :
+                jobs.groups().stream().filter(one -> whyNotRead(one).isEmpty()).toList()) {
+            List<Disk> own = new CopyOnWriteArrayList<>();
+            disks.put(group, own);
+            running.stream()
+                    .filter(group::has)
+                    .forEach(allocation -> looks.add(() -> own.add(read(group, allocation))));
+        }
+        Parallel.forEach(AT_ONCE, looks, Runnable::run);
+        return disks;
+    }
+
+    private Optional<String> whyNotRead(Group group) {
+        return isWanted
+                ? Optional.of("which has too many instances").filter(any -> group.count() > MOST_PER_GROUP)
+                : Optional.of("which only nonet try looks at");
+    }
+
+    private Disk read(Group group, Allocation allocation) {
+        Disk disk = DiskReader.read(cluster, group, allocation, since);
+        Disk atStart = first.computeIfAbsent(allocation.id(), id -> disk);
+        if (disk.files().values().stream()
+                .anyMatch(file -> DataLoss.mayBeData(file) || DataLoss.isData(file, atStart))) {
+            withData.add(group);
+        }
+        return disk;
+    }
+
+    /** What a round has to know of a group's files, if they have changed so. */
+    public DiskRecord record(Group group, List<DiskRecord.Change> changes) {
+        Map<String, Disk> own = new HashMap<>(first);
+        own.keySet()
+                .retainAll(changes.stream()
+                        .flatMap(change -> change.before().stream())
+                        .map(disk -> disk.allocation().id())
+                        .toList());
+        return new DiskRecord(own, changes, withData.contains(group), whyNotRead(group));
+    }
+}

@@ -1,0 +1,168 @@
+package io.nonet.trial.internal.observe;
+
+import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Span;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Watches the jobs during a disturbance: their health by Nomad and Consul, and their copies by the processes on the clients. */
+public final class JobWatch implements AutoCloseable {
+    private static final Duration PAUSE = Duration.ofMillis(300);
+    /** A look at the processes costs a command on each client. */
+    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(700);
+
+    /** Groups with fewer healthy instances than their count. */
+    private final Spans<Group> incomplete = new Spans<>();
+    /** Groups without a healthy instance. */
+    public final Spans<Group> down = new Spans<>();
+    /** Services of which no group has a healthy instance. */
+    public final Spans<String> servicesDown = new Spans<>();
+
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final Spans<Group> tooMany = new Spans<>();
+    /** The most copies of each group that ran at once, as the names of their clients. */
+    private final Map<Group, List<String>> mostCopies = new ConcurrentHashMap<>();
+    /** The allocations that have run since the watch began, by their ids. */
+    private final Map<String, Allocation> known = new ConcurrentHashMap<>();
+
+    private final Set<String> endedBefore;
+    private final RepeatedWork health;
+    private final RepeatedWork copies;
+
+    public JobWatch(Cluster cluster, TrialJobs jobs) {
+        this.cluster = cluster;
+        this.jobs = jobs;
+        this.endedBefore = jobs.all.stream()
+                .flatMap(job -> job.running.allocations().stream())
+                .filter(Allocation::isEnded)
+                .map(Allocation::id)
+                .collect(Collectors.toSet());
+        lookAtHealth();
+        this.health = RepeatedWork.start(PAUSE, List.of(this::lookAtHealth));
+        this.copies = RepeatedWork.start(BETWEEN_COUNTS, List.of(this::countCopies));
+    }
+
+    private void lookAtHealth() {
+        List<AllocationHealth> all;
+        try {
+            all = jobs.all.stream()
+                    .flatMap(job -> job.running.health().stream())
+                    .toList();
+        } catch (ClientException e) {
+            // Not answered: unknown, so no change.
+            return;
+        }
+        long now = cluster.timeline().nanos();
+        all.stream()
+                .map(AllocationHealth::allocation)
+                .filter(allocation -> !endedBefore.contains(allocation.id()))
+                .forEach(allocation -> known.put(allocation.id(), allocation));
+        Function<Group, Stream<AllocationHealth>> healthy =
+                group -> all.stream().filter(one -> one.isHealthy() && group.has(one.allocation()));
+        ToLongFunction<Group> whole = group -> healthy.apply(group)
+                .map(group::withTasks)
+                .filter(AllocationHealth::isHealthy)
+                .count();
+        incomplete.update(groups(group -> whole.applyAsLong(group) < group.count()), now);
+        // A service goes by its checks, whatever the tasks beside it do.
+        Set<Group> without = groups(group -> group.services().isEmpty()
+                ? whole.applyAsLong(group) == 0
+                : healthy.apply(group).findAny().isEmpty());
+        down.update(without, now);
+        servicesDown.update(
+                without.stream()
+                        .flatMap(group -> group.services().stream().map(ServiceBlock::name))
+                        .filter(name -> without.containsAll(groups(group -> group.provides(name))))
+                        .collect(Collectors.toSet()),
+                now);
+    }
+
+    private Set<Group> groups(Predicate<Group> which) {
+        return jobs.groups().stream().filter(which).collect(Collectors.toSet());
+    }
+
+    private void countCopies() {
+        if (groups(group -> allocations(group).size() > group.count()).isEmpty()) {
+            return;
+        }
+        Set<String> alive = new HashSet<>();
+        Parallel.map(cluster.topology().nomadClients(), this::aliveIfUp).forEach(alive::addAll);
+        Set<Group> found = new HashSet<>();
+        for (Group group : jobs.groups()) {
+            List<String> clients = allocations(group).stream()
+                    .filter(allocation -> alive.contains(allocation.id()))
+                    .map(Allocation::nodeName)
+                    .sorted()
+                    .toList();
+            if (clients.size() > group.count()) {
+                found.add(group);
+                mostCopies.merge(group, clients, (old, now) -> now.size() > old.size() ? now : old);
+            }
+        }
+        tooMany.update(found, cluster.timeline().nanos());
+    }
+
+    private Set<String> aliveIfUp(NodeSpec client) {
+        try {
+            return AllocationsScript.allocationsAlive(cluster.machine(client));
+        } catch (MachineException e) {
+            // Nothing runs on a machine that is off.
+            return Set.of();
+        }
+    }
+
+    /** When a job last lacked a healthy instance, on the timeline; 0 if it never did. */
+    public long lastIncomplete(TrialJob job) {
+        return job.groups.stream()
+                .flatMap(group -> incomplete.of(group).stream())
+                .mapToLong(Span::last)
+                .max()
+                .orElse(0);
+    }
+
+    /** The allocations of a group that have run since the watch began, as they were last seen. */
+    public List<Allocation> allocations(Group group) {
+        return known.values().stream()
+                .filter(group::has)
+                .sorted(Comparator.comparingLong(Allocation::createIndex))
+                .toList();
+    }
+
+    /** Present if more copies of a group ran than its count. */
+    public Optional<GroupRecord.Copies> copies(Group group) {
+        return tooMany.of(group)
+                .map(span -> new GroupRecord.Copies(mostCopies.getOrDefault(group, List.of()), span.longest()));
+    }
+
+    /** Ends the watch. Results stay available. */
+    @Override
+    public void close() {
+        try (health) {
+            copies.close();
+        }
+    }
+}

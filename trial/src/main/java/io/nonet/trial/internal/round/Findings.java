@@ -1,0 +1,47 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Makes findings of the three kinds. */
+public final class Findings {
+    /** The id of a note that the disturbance did not reach a job. Without a failure the result is then inconclusive. */
+    public static final String NOT_SHOWN = "not-shown";
+
+    /** The id of a note that a disturbance which was asked for by name did not run. */
+    public static final String SKIPPED = "skipped";
+
+    private Findings() {}
+
+    public static Finding failure(String id, String text) {
+        return new Finding(id, Finding.FAILURE, text, Optional.empty());
+    }
+
+    public static Finding failure(String id, String text, Duration duration) {
+        return new Finding(id, Finding.FAILURE, text, Optional.of(duration));
+    }
+
+    public static Finding cause(String id, String text) {
+        return new Finding(id, Finding.CAUSE, text, Optional.empty());
+    }
+
+    public static Finding note(String id, String text) {
+        return new Finding(id, Finding.NOTE, text, Optional.empty());
+    }
+
+    public static Finding note(String id, String text, Duration duration) {
+        return new Finding(id, Finding.NOTE, text, Optional.of(duration));
+    }
+
+    public static boolean anyFailure(Collection<Finding> findings) {
+        return findings.stream().anyMatch(finding -> finding.kind().equals(Finding.FAILURE));
+    }
+
+    /** The reason of an inconclusive result, from the trouble and what failed meanwhile. */
+    public static String excuse(String trouble, String failures) {
+        return "The job may not be to blame: " + trouble
+                + ". Is this computer overloaded? Try again with less running on it.\n" + failures;
+    }
+}

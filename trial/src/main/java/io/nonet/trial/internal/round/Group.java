@@ -1,0 +1,114 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.topology.VersionFacts;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A group of a job that gets allocations.
+ *
+ * @param job the job's id
+ * @param count the number of its instances in this cluster
+ * @param jobUpdate the job's own block {@code update}
+ * @param nomad the version of Nomad that schedules it
+ */
+public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock block, int count, String nomad) {
+    public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
+        return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
+    }
+
+    public String name() {
+        return block.name();
+    }
+
+    /** The services that each instance registers, in Consul or Nomad. */
+    public List<ServiceBlock> services() {
+        return block.lastingServices();
+    }
+
+    public boolean has(Allocation allocation) {
+        return allocation.jobId().equals(job) && allocation.taskGroup().equals(name());
+    }
+
+    public boolean provides(String service) {
+        return services().stream().anyMatch(own -> own.name().equals(service));
+    }
+
+    public boolean looksUp(Group other) {
+        return block.lookups().stream()
+                .anyMatch(lookup -> other.services().stream().anyMatch(lookup::finds));
+    }
+
+    /** The names of the tasks that run for as long as their allocation: first the main tasks, then the sidecars, then Envoy. */
+    public List<String> lastingTasks() {
+        Stream<String> own = block.tasks().stream()
+                .filter(TaskBlock::lasts)
+                .sorted(Comparator.comparing(task -> !task.isMain()))
+                .map(TaskBlock::name);
+        Stream<String> ofEnvoy = services().stream()
+                .filter(service -> !service.hasVariableInName())
+                .flatMap(service -> service.proxy().map(ProxyBlock::taskName).stream());
+        return Stream.concat(own, ofEnvoy).distinct().toList();
+    }
+
+    /** The health of an instance with all its tasks. Nomad reports an allocation as running while one of them does. */
+    public AllocationHealth withTasks(AllocationHealth health) {
+        Map<String, TaskState> states = health.allocation().taskStates();
+        return !health.isHealthy()
+                ? health
+                : new AllocationHealth(
+                        health.allocation(),
+                        lastingTasks().stream()
+                                .filter(task -> !states.containsKey(task)
+                                        || !states.get(task).state().equals("running"))
+                                .map(task -> "its task " + task + " does not run")
+                                .toList());
+    }
+
+    public boolean usesVault() {
+        return block.usesVault();
+    }
+
+    /** How long a client that has lost its servers lets the group run; zero for no limit. */
+    public Duration stopsAfterDisconnect() {
+        return block.disconnect().on(nomad).stopAfter();
+    }
+
+    /** Whether Nomad waits for a client that it cannot reach, instead of replacing the group's instances there. */
+    public boolean waitsForItsClient() {
+        return !block.disconnect().on(nomad).replaces();
+    }
+
+    /** What to do so that an instance that has lost its servers stops before its replacement starts. */
+    public String howToStopAfterDisconnect() {
+        boolean hasBlock = VersionFacts.DISCONNECT_BLOCK.holdsFor(nomad);
+        String setting = hasBlock ? "stop_on_client_after" : "stop_after_client_disconnect";
+        if (!stopsAfterDisconnect().isZero()) {
+            return "let each take a lock: " + setting + " did not stop the old one in time.";
+        }
+        // Nomad refuses both together.
+        if (!block.disconnect().on(nomad).lostAfter().isZero()) {
+            return "let each take a lock: the group asks Nomad to keep the old one.";
+        }
+        // With a shorter time a client stops its tasks between two ordinary heartbeats, up to 20 s apart (Nomad 1.6.3).
+        String line = setting + " = \"30s\"";
+        return "set " + (hasBlock ? "disconnect { " + line + " }" : line) + " in the group, or let each take a lock.";
+    }
+
+    @Override
+    public String toString() {
+        return "group " + name();
+    }
+}

@@ -1,0 +1,35 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.scenarios.workload.Substitutes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What happened to one job in a round.
+ *
+ * @param file the name of its file
+ * @param missingServices a sentence for each service that it looks up in vain
+ * @param findings those that only the disturbance itself can make, such as that a drain is stuck
+ * @param unhealthy what it lacks if it did not get healthy again
+ * @param backAfter how long it took to be healthy and to answer again, if it did
+ * @param leftovers services and processes of its ended allocations
+ */
+public record JobRecord(
+        String id,
+        String file,
+        Substitutes substitutes,
+        List<String> missingServices,
+        List<Finding> findings,
+        Optional<String> unhealthy,
+        Duration backAfter,
+        List<String> leftovers,
+        List<GroupRecord> groups) {
+    public JobRecord {
+        missingServices = List.copyOf(missingServices);
+        findings = List.copyOf(findings);
+        leftovers = List.copyOf(leftovers);
+        groups = List.copyOf(groups);
+    }
+}

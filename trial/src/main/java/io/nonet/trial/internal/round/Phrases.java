@@ -1,0 +1,51 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.Observation.JobTried;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Numbers and names in the sentences of a result. */
+public final class Phrases {
+    private static final int MOST_LISTED = 3;
+
+    private Phrases() {}
+
+    public static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
+    }
+
+    /** Such as {@code 1 file} or {@code 2 files}. */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** The first three, and how many more there are. */
+    public static String some(Collection<String> names) {
+        String first = names.stream().limit(MOST_LISTED).collect(Collectors.joining(", "));
+        return names.size() > MOST_LISTED ? first + " and " + (names.size() - MOST_LISTED) + " more" : first;
+    }
+
+    public static String shortened(String text, int length) {
+        return text.length() <= length ? text : text.substring(0, length) + "…";
+    }
+
+    /** Such as {@code job web: failed}. */
+    public static String verdict(JobTried result) {
+        return "job " + result.details().orElseThrow().job() + ": "
+                + result.verdict().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Such as {@code web.web[0] on nomad-client-1}. */
+    public static String name(Allocation allocation) {
+        return allocation.name() + " on " + allocation.nodeName();
+    }
+
+    /** A sentence that says where to change a block, after a space; empty if its line is not known. */
+    public static String line(Origin block) {
+        return block.line() == 0 ? "" : " See line " + block.line() + ".";
+    }
+}

@@ -1,0 +1,195 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ServiceTraffic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The requests of one probe during some time, and what they show.
+ *
+ * @param all those that have ended
+ * @param from the beginning of that time, on the timeline
+ * @param to its end: no earlier request is still under way
+ */
+public record Requests(ServiceProbe probe, List<Answered> all, long from, long to) {
+    /** The error of a request that could not be sent. */
+    public static final String NO_INSTANCE = "no instance";
+
+    /** If every fourth request fails, so many succeed in a row once in 100,000 times. */
+    private static final int ENOUGH = 40;
+
+    public static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
+    /** For services that take seconds to answer. */
+    private static final int ENOUGH_IF_SLOW = 8;
+
+    /** A service that is slow, or has failed, must answer well for so long. One that fails now and then may do so for a moment. */
+    public static final Duration LATELY = Duration.ofSeconds(10);
+
+    public Requests {
+        all = List.copyOf(all);
+    }
+
+    /** Those that have ended, without the bodies of their answers. */
+    public static Requests since(long from, ServiceProbe probe, ServiceTraffic traffic) {
+        long to = traffic.answeredUntil();
+        return new Requests(
+                probe,
+                traffic.requests().stream()
+                        .filter(request -> request.startNanos() >= from && request.startNanos() < to)
+                        .sorted(Comparator.comparingLong(Answered::startNanos))
+                        .map(one -> new Answered(one.target(), one.startNanos(), one.latency(), "", one.error()))
+                        .toList(),
+                from,
+                Math.max(from, to));
+    }
+
+    public List<Answered> failed() {
+        return all.stream().filter(Answered::isFailure).toList();
+    }
+
+    public boolean anySucceeded() {
+        return all.size() > failed().size();
+    }
+
+    /** When the last request that failed began; empty if none did. */
+    public Optional<Long> lastFailure() {
+        return failed().stream().map(Answered::startNanos).max(Comparator.naturalOrder());
+    }
+
+    /** Why the service does not count as working at the end; empty if enough requests have succeeded in a row. */
+    public Optional<String> notWorking() {
+        long clean = lastFailure().orElse(from);
+        long answers =
+                all.stream().filter(request -> request.startNanos() > clean).count();
+        Duration time = Duration.ofNanos(to - clean);
+        if ((lastFailure().isEmpty() && answers >= ENOUGH && time.compareTo(LONG_ENOUGH) >= 0)
+                || (answers >= ENOUGH_IF_SLOW && time.compareTo(LATELY) >= 0)) {
+            return Optional.empty();
+        }
+        List<Answered> late = all.stream()
+                .filter(request -> request.startNanos() >= to - LATELY.toNanos())
+                .toList();
+        List<Answered> failed = late.stream().filter(Answered::isFailure).toList();
+        return Optional.of(
+                failed.isEmpty()
+                        ? probe + ": only " + Phrases.count(answers, "answer") + " so far"
+                        : "%s: %d of the last %d requests failed, the last %s"
+                                .formatted(probe, failed.size(), late.size(), words(failed.get(failed.size() - 1))));
+    }
+
+    /** The longest time in which no client got a good answer. */
+    public Duration silence() {
+        long last = from;
+        long longest = 0;
+        for (long end : all.stream()
+                .filter(request -> !request.isFailure())
+                .mapToLong(request -> request.startNanos() + request.latency().toNanos())
+                .sorted()
+                .toArray()) {
+            longest = Math.max(longest, end - last);
+            last = end;
+        }
+        return Duration.ofNanos(Math.max(longest, to - last));
+    }
+
+    /** How long the service was down: its longest silence, unless no request failed. */
+    public Duration outage() {
+        return failed().isEmpty() ? Duration.ZERO : silence();
+    }
+
+    /**
+     * Whether the service survived.
+     *
+     * @param instances how many the service has
+     * @param isExcused whether a request failed while a single instance was down that the service needs, as the user accepts
+     */
+    public List<Finding> judge(Kind kind, int instances, Limits limits, Predicate<Answered> isExcused) {
+        List<Finding> findings = new ArrayList<>();
+        List<Answered> failed = failed();
+        boolean mayFail =
+                kind == Kind.CRASH || (instances == 1 && limits.maxOutage().isPresent());
+        if (!mayFail && !failed.stream().allMatch(isExcused)) {
+            findings.add(Findings.failure(
+                    "failed-requests",
+                    "%s: %d of %d requests failed, the first %s"
+                            .formatted(probe, failed.size(), all.size(), words(failed.get(0)))));
+        }
+        Duration outage = outage();
+        Duration slowest = all.stream()
+                .map(Answered::latency)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        if (outage.compareTo(limits.acceptableSilence(slowest)) > 0) {
+            findings.add(Findings.failure(
+                    "outage",
+                    probe + ": no client got an answer for " + Phrases.seconds(outage) + limits.tooLong(),
+                    outage));
+        }
+        return findings;
+    }
+
+    /**
+     * The longest time in which an instance that had just been listed as healthy failed its requests until it was ready, while the other instances answered
+     * theirs; empty if there was no such instance.
+     *
+     * @param gap an instance that got no request for this time was not listed
+     */
+    public Optional<Duration> unready(Duration gap) {
+        Map<String, List<Answered>> byTarget = all.stream()
+                .filter(request -> !request.error().equals(Optional.of(NO_INSTANCE)))
+                .collect(Collectors.groupingBy(Answered::target));
+        Duration longest = Duration.ZERO;
+        for (List<Answered> own : byTarget.values()) {
+            long previous = from;
+            Answered first = null;
+            for (Answered request : own) {
+                boolean isNew = request.startNanos() - previous > gap.toNanos();
+                if (isNew) {
+                    first = request.isFailure() ? request : null;
+                } else if (first != null && !request.isFailure()) {
+                    Duration time = Duration.ofNanos(request.startNanos() - first.startNanos());
+                    longest = othersFailed(first, request) ? longest : Collections.max(List.of(longest, time));
+                    first = null;
+                }
+                previous = request.startNanos() + request.latency().toNanos();
+            }
+        }
+        return Optional.of(longest).filter(time -> !time.isZero());
+    }
+
+    /** Whether an instance that had worked before failed between these requests to another one, as when a backend of all is gone. */
+    private boolean othersFailed(Answered first, Answered last) {
+        Set<String> worked = new HashSet<>();
+        for (Answered request : all) {
+            if (request.startNanos() > last.startNanos()) {
+                break;
+            } else if (!request.isFailure()) {
+                worked.add(request.target());
+            } else if (request.startNanos() >= first.startNanos()
+                    && !request.target().equals(first.target())
+                    && worked.contains(request.target())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String words(Answered request) {
+        return request.error().equals(Optional.of(NO_INSTANCE))
+                ? String.format(
+                        Locale.ROOT, "at %.3f s, when no instance was listed as healthy", request.startNanos() / 1e9)
+                : request.toString();
+    }
+}

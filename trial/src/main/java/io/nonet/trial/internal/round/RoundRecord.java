@@ -1,0 +1,87 @@
+package io.nonet.trial.internal.round;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * What happened to the jobs during one disturbance: all that their verdict depends on.
+ *
+ * @param disturbance such as {@code drained-client}
+ * @param evidence what shows that it took effect
+ * @param trouble what went wrong in the cluster or on the host without a disturbance; empty if nothing did
+ * @param check empty if the user has none
+ * @param traffic of each probe that was sent
+ * @param servicesDown when each service had no healthy instance, if it ever had none
+ * @param jobs in the order of their files
+ */
+public record RoundRecord(
+        String disturbance,
+        Impact impact,
+        Limits limits,
+        String evidence,
+        Optional<String> trouble,
+        Optional<CheckRecord> check,
+        List<Traffic> traffic,
+        Map<String, Span> servicesDown,
+        List<JobRecord> jobs) {
+    public RoundRecord {
+        traffic = List.copyOf(traffic);
+        servicesDown = Collections.unmodifiableMap(new TreeMap<>(servicesDown));
+        jobs = List.copyOf(jobs);
+    }
+
+    /** @param stillFailing how the requests failed at the end; empty if they succeeded again */
+    public record Traffic(Requests requests, Optional<String> stillFailing) {
+        public ServiceProbe probe() {
+            return requests.probe();
+        }
+    }
+
+    /** Those of all jobs. */
+    public List<GroupRecord> groups() {
+        return jobs.stream().flatMap(job -> job.groups().stream()).toList();
+    }
+
+    public List<Traffic> trafficOf(Group group) {
+        return traffic.stream().filter(some -> some.probe().reaches(group)).toList();
+    }
+
+    /** The number of instances of a service. */
+    public int instances(String service) {
+        return instancesOf(group -> group.provides(service));
+    }
+
+    /** The number of instances that get a probe. */
+    public int instances(ServiceProbe probe) {
+        return instancesOf(probe::reaches);
+    }
+
+    private int instancesOf(Predicate<Group> which) {
+        return groups().stream()
+                .map(GroupRecord::group)
+                .filter(which)
+                .mapToInt(Group::count)
+                .sum();
+    }
+
+    /** By the group's requests, which notice an outage at once; else by its health. */
+    public Duration downFor(GroupRecord seen) {
+        return trafficOf(seen.group()).stream()
+                .map(some -> some.requests().outage())
+                .max(Comparator.naturalOrder())
+                .or(() -> seen.down().map(Span::longest))
+                .orElse(Duration.ZERO);
+    }
+
+    /** For how long a new instance failed the requests of a probe before it was ready; empty if none did. */
+    public Optional<Duration> unready(Traffic some) {
+        // Clients ask each listed instance many times a second, unless answers are slow.
+        return some.requests().unready(limits.requestTimeout().plusSeconds(1));
+    }
+}

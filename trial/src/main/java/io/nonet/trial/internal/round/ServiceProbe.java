@@ -1,0 +1,273 @@
+package io.nonet.trial.internal.round;
+
+import io.nonet.jobs.internal.model.CheckBlock;
+import io.nonet.jobs.internal.model.Lookup;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.scenarios.workload.JobFileException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What clients send to a service.
+ *
+ * @param registrations the blocks in the job files whose instances get it; all have one name and one provider
+ * @param isChosen whether the user asked for it; if not, it repeats a check
+ * @param isDirect whether it goes to the service's own port, even if that has a sidecar
+ * @param through the load balancer that gets the call, at the call's port
+ */
+public record ServiceProbe(
+        List<ServiceBlock> registrations, Call call, boolean isChosen, boolean isDirect, Optional<Balancer> through) {
+    public ServiceProbe {
+        registrations = List.copyOf(registrations);
+    }
+
+    public ServiceProbe(List<ServiceBlock> registrations, Call call, boolean isChosen) {
+        this(registrations, call, isChosen, false, Optional.empty());
+    }
+
+    public ServiceProbe direct() {
+        return new ServiceProbe(registrations, call, isChosen, true, through);
+    }
+
+    public enum Protocol {
+        /** In the order in which their answers say most about a service. */
+        HTTP,
+        GRPC,
+        TCP
+    }
+
+    /**
+     * One request, or one connection.
+     *
+     * @param path for gRPC the service whose health is asked; empty for the whole server
+     * @param port a label or a number; empty for the service's own port
+     * @param serverName for TLS; empty for none
+     */
+    public record Call(
+            Protocol protocol,
+            boolean tls,
+            String method,
+            String path,
+            Hidden<String> body,
+            Hidden<Map<String, List<String>>> headers,
+            String port,
+            String serverName) {
+        public static final Call CONNECTION = connection(Map.of(), "");
+
+        private static Call connection(Map<String, List<String>> headers, String port) {
+            return new Call(Protocol.TCP, false, "", "", Hidden.of(""), Hidden.of(headers), port, "");
+        }
+
+        /** What the best check of a service does; a connection if it has none that a client can repeat.  */
+        public static Call of(ServiceBlock service) {
+            if (service.proxy().isPresent()) {
+                return throughEnvoy(service, service.proxy().get());
+            }
+            return service.checks().stream()
+                    .flatMap(check -> of(check, service.port()).stream())
+                    .min(Comparator.comparing(Call::protocol)
+                            .thenComparing(call -> !call.port().isEmpty()))
+                    .orElse(CONNECTION);
+        }
+
+        /** The mesh leads only to the service's own port, which an exposed check asks, too. */
+        private static Call throughEnvoy(ServiceBlock service, ProxyBlock proxy) {
+
+            if (proxy.kind() != ProxyBlock.Kind.PROXY) {
+                return proxy.entrance()
+                        .map(route -> connection(Map.of("Host", List.of(route.host())), ""))
+                        .orElse(CONNECTION);
+            }
+            return service.checks().stream()
+                    .flatMap(check -> of(check, check.isExposed() ? check.port() : service.port()).stream())
+                    .filter(call -> call.port().isEmpty())
+                    .min(Comparator.comparing(Call::protocol))
+                    .orElse(CONNECTION);
+        }
+
+        private static Optional<Call> of(CheckBlock check, String servicePort) {
+            String port = check.port().equals(servicePort) ? "" : check.port();
+            CheckBlock.Request request = check.request().get();
+            if (check.type().equals("script") || port.contains("${")) {
+                return Optional.empty();
+            }
+            if (check.type().equals("tcp") || request.hasVariable()) {
+                return Optional.of(connection(Map.of(), port));
+            }
+            if (check.type().equals("grpc")) {
+                return Optional.of(new Call(
+                        Protocol.GRPC,
+                        check.usesTls(),
+                        "POST",
+                        request.path(),
+                        Hidden.of(""),
+                        Hidden.of(Map.of()),
+                        port,
+                        request.serverName()));
+            }
+            return Optional.of(new Call(
+                    Protocol.HTTP,
+                    check.usesTls(),
+                    request.method().isEmpty() ? "GET" : request.method().toUpperCase(Locale.ROOT),
+                    request.path().startsWith("/") ? request.path() : "/" + request.path(),
+                    Hidden.of(request.body()),
+                    Hidden.of(request.headers()),
+                    port,
+                    request.serverName()));
+        }
+
+        /** The user's request in place of this call. A check of another port says nothing about the service's own. */
+        public Call replacedBy(ServiceRequest request) {
+            Call like = protocol != Protocol.GRPC && port.isEmpty() ? this : CONNECTION;
+            return new Call(
+                    Protocol.HTTP,
+                    like.tls,
+                    request.method(),
+                    request.path(),
+                    Hidden.of(request.body()),
+                    like.headers,
+                    "",
+                    like.serverName);
+        }
+
+        /** Without headers and body, which may be secret. */
+        @Override
+        public String toString() {
+            String how = (tls ? " over TLS" : "") + (port.isEmpty() ? "" : " at port " + port);
+            return switch (protocol) {
+                case HTTP -> method + " " + path + how;
+                case GRPC -> "the gRPC health check" + how;
+                case TCP -> "only TCP connections" + how;
+            };
+        }
+    }
+
+    /**
+     * What clients send to the services of these groups.
+     *
+     * @param only the only service that gets requests, besides those that a request names
+     * @throws JobFileException if the user names a service that no group has
+     */
+    public static List<ServiceProbe> choose(List<Group> groups, Optional<String> only, List<ServiceRequest> requests) {
+        List<ServiceProbe> ofChecks = ofChecks(groups);
+        only.ifPresent(name -> require("--service", name, ofChecks));
+        List<ServiceProbe> chosen = new ArrayList<>();
+        for (ServiceRequest request : requests) {
+            ServiceProbe replaced = request.service()
+                    .or(() -> only)
+                    .map(name -> require("--request", name, ofChecks))
+                    .or(() -> ofChecks.stream().min(Comparator.comparing(probe -> !probe.speaksHttp())))
+                    .orElseThrow(() -> new JobFileException("--request: cannot send " + request
+                            + ", since no job has a service with a fixed name and a port"));
+            chosen.add(new ServiceProbe(replaced.registrations, replaced.call.replacedBy(request), true));
+        }
+        Set<String> asked = chosen.stream().map(ServiceProbe::service).collect(Collectors.toSet());
+        ofChecks.stream()
+                .filter(probe -> !asked.contains(probe.service()))
+                .filter(probe -> only.map(probe.service()::equals).orElse(true))
+                .forEach(chosen::add);
+        return chosen.stream().distinct().toList();
+    }
+
+    /** For each service with a fixed name and a port what its best check does. */
+    public static List<ServiceProbe> ofChecks(List<Group> groups) {
+        Map<Lookup, List<ServiceBlock>> byName = groups.stream()
+                .flatMap(group -> group.services().stream())
+                .filter(ServiceProbe::canAsk)
+                .collect(Collectors.groupingBy(
+                        service -> new Lookup(service.name(), service.isInNomad()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return byName.values().stream().map(ServiceProbe::ofBestCheck).toList();
+    }
+
+    /** Whether a service has a fixed name and a port. */
+    public static boolean canAsk(ServiceBlock service) {
+        boolean hasPort = !service.port().isEmpty()
+                || service.proxy().map(proxy -> !proxy.forwardsTo().isEmpty()).orElseGet(() -> service.checks().stream()
+                        .anyMatch(check ->
+                                !check.type().equals("script") && !check.port().contains("${")));
+        return hasPort && !service.hasVariableInName();
+    }
+
+    /** Blocks of one name may register different ports. So only those get the call that have its port, or the same check. */
+    private static ServiceProbe ofBestCheck(List<ServiceBlock> blocks) {
+        ServiceBlock best = Collections.min(
+                blocks, Comparator.comparing(block -> Call.of(block).protocol()));
+        Call call = Call.of(best);
+        return new ServiceProbe(
+                blocks.stream()
+                        .filter(block -> block.port().equals(best.port())
+                                || Call.of(block).equals(call))
+                        .toList(),
+                call,
+                false);
+    }
+
+    private static ServiceProbe require(String option, String name, List<ServiceProbe> known) {
+        return known.stream()
+                .filter(probe -> probe.service().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new JobFileException(option + ": expected a service with a fixed name and a port ("
+                        + (known.isEmpty()
+                                ? "there is none"
+                                : known.stream().map(ServiceProbe::service).collect(Collectors.joining(", ")))
+                        + "), found " + name));
+    }
+
+    public String service() {
+        return registrations.get(0).name();
+    }
+
+    public Lookup lookup() {
+        return new Lookup(
+                service() + (hasSidecar() ? ServiceBlock.SIDECAR : ""),
+                registrations.get(0).isInNomad());
+    }
+
+    public boolean hasSidecar() {
+        return !isDirect && registrations.get(0).has(ProxyBlock.Kind.PROXY);
+    }
+
+    public boolean speaksHttp() {
+        return call.protocol() == Protocol.HTTP;
+    }
+
+    public boolean reaches(Group group) {
+        return group.services().stream().anyMatch(own -> registrations.stream().anyMatch(one -> isSame(one, own)));
+    }
+
+    private static boolean isSame(ServiceBlock one, ServiceBlock other) {
+        return one.job().equals(other.job())
+                && one.origin().pointer().equals(other.origin().pointer());
+    }
+
+    /** Such as {@code GET /health of service web}. */
+    @Override
+    public String toString() {
+        if (through.isPresent()) {
+            return "%s %s://%s%s through %s, of service %s"
+                    .formatted(
+                            call.method(),
+                            call.tls() ? "https" : "http",
+                            call.serverName(),
+                            call.path(),
+                            through.get().label(),
+                            service());
+        }
+        return call + (call.protocol() == Protocol.TCP ? " to" : " of") + " service " + service()
+                + (hasSidecar() ? " through the mesh" : "");
+    }
+}

@@ -1,0 +1,23 @@
+package io.nonet.trial.internal.round;
+
+/** What a disturbance does, as far as a verdict or an advice depends on it. */
+public enum Trait {
+    /** It kills a task. */
+    KILLS_TASK,
+    /** It drains a client. */
+    DRAINS,
+    /** It rolls out a new version. */
+    UPDATES,
+    /** The instances on one client are gone, or cannot be found. */
+    HITS_CLIENT,
+    /** Nomad would run the client's instances elsewhere. */
+    TAKES_CLIENT_AWAY,
+    /** The instances in one datacenter are gone. */
+    HITS_DATACENTER,
+    /** It ends tasks without Nomad's asking, or has a finding of its own for that. */
+    ENDS_TASKS,
+    /** Nothing runs for a while, not even Nonet's relay. */
+    CUTS_ALL_POWER,
+    /** It gives the jobs values with which they need not work. */
+    MAKES_UP_VALUES
+}

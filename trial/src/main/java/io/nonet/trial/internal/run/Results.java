@@ -1,0 +1,90 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.Findings;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Makes one result of those of all disturbances and jobs. */
+public final class Results {
+    private Results() {}
+
+    /**
+     * The result of a trial.
+     *
+     * @param endings why clusters ended early
+     * @param notDone a sentence for each thing that was asked for, and has no result
+     */
+    public static TrialResult of(
+            List<JobTried> results,
+            List<Ending> endings,
+            List<String> notDone,
+            List<String> warnings,
+            Substitutes substitutes) {
+        List<String> order =
+                Arrays.stream(Disturbance.values()).map(Disturbance::label).toList();
+        List<JobTried> sorted = results.stream()
+                .sorted(Comparator.comparingInt(one -> order.indexOf(one.disturbance())))
+                .toList();
+        Ending overall = overall(sorted, endings, notDone.isEmpty());
+        return new TrialResult(
+                overall.verdict() == Verdict.PASSED && !notDone.isEmpty() ? Verdict.INCONCLUSIVE : overall.verdict(),
+                overall.reason()
+                        + notDone.stream().map("\n"::concat).collect(Collectors.joining())
+                        + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
+                sorted,
+                warnings.stream().distinct().toList(),
+                substitutes);
+    }
+
+    private static Ending overall(List<JobTried> results, List<Ending> endings, boolean isAllDone) {
+        List<JobTried> failed =
+                results.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
+        List<JobTried> unknown = results.stream()
+                .filter(one -> one.verdict() != Verdict.PASSED && !one.cameBackUnchecked())
+                .toList();
+        if (!failed.isEmpty()) {
+            return new Ending(Verdict.FAILED, "The job did not survive:" + listed(failed));
+        }
+        if (!endings.isEmpty()) {
+            // A job that starts on one cluster and not on another is not shown to be broken.
+            boolean agree = results.stream().allMatch(Results::wasSkipped)
+                    && endings.stream().map(Ending::verdict).distinct().count() == 1;
+            return agree
+                    ? endings.get(0)
+                    : new Ending(Verdict.INCONCLUSIVE, endings.get(0).reason());
+        }
+        if (results.isEmpty()) {
+            return new Ending(Verdict.VACUOUS, "None of the chosen disturbances applies to this job.");
+        }
+        if (!unknown.isEmpty()) {
+            return new Ending(Verdict.INCONCLUSIVE, "It is not known whether the job survives:" + listed(unknown));
+        }
+        // Jobs are judged together: one that nobody asked may serve one that was asked.
+        return results.stream().allMatch(JobTried::cameBackUnchecked)
+                ? new Ending(Verdict.INCONCLUSIVE, results.get(0).reason())
+                : new Ending(
+                        Verdict.PASSED,
+                        isAllDone
+                                ? "The job survived every disturbance."
+                                : "The job survived what was tried, but not all that was asked for was done.");
+    }
+
+    private static boolean wasSkipped(JobTried result) {
+        return result.findings().stream().anyMatch(finding -> finding.id().equals(Findings.SKIPPED));
+    }
+
+    private static String listed(List<JobTried> results) {
+        return results.stream()
+                .map(one -> "\n  - " + one.disturbance()
+                        + one.details().map(details -> ", job " + details.job()).orElse("") + ": "
+                        + one.reason().replace("\n", "\n    "))
+                .collect(Collectors.joining());
+    }
+}

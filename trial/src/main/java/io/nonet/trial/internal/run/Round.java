@@ -1,0 +1,258 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.JobCheck.Moment;
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.Setup;
+import io.nonet.trial.internal.disturb.Stage;
+import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.observe.CheckRuns;
+import io.nonet.trial.internal.observe.ClusterWatch;
+import io.nonet.trial.internal.observe.JobWatch;
+import io.nonet.trial.internal.observe.Leftovers;
+import io.nonet.trial.internal.observe.TaskOutput;
+import io.nonet.trial.internal.round.CheckRecord;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.verdict.CheckJudge;
+import io.nonet.trial.internal.verdict.DataLoss;
+import io.nonet.trial.internal.verdict.TaskEvents;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/** One disturbance: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
+public final class Round {
+
+    private final Setup setup;
+    private final Disturbance disturbance;
+    private final Disturber disturber;
+    private final Impact impact;
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final CheckRuns check;
+    private final Random random;
+    private final Map<Group, List<DiskRecord.Change>> diskChanges = new HashMap<>();
+    private final Map<TrialJob, Duration> backAfter = new HashMap<>();
+    private final Deque<Runnable> toUndo = new ArrayDeque<>();
+    private Optional<String> unhealthy = Optional.empty();
+
+    public Round(Setup setup, Disturbance disturbance, Random random) {
+        this.setup = setup;
+        this.disturbance = disturbance;
+        this.disturber = Disturber.of(disturbance);
+        this.impact = disturber.impact();
+        this.cluster = setup.cluster();
+        this.jobs = setup.jobs();
+        this.random = random;
+        this.check = new CheckRuns(
+                setup.check(),
+                phase -> new Moment(cluster, disturbance.label(), phase, setup.addresses()),
+                cluster.timeline());
+    }
+
+    /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
+    public void prepare() {
+        setup.disturbed().clear();
+        Map<ServiceProbe, String> failing = setup.awaitRequests("requests succeed", CheckRuns.WARM_UP, now());
+        if (!failing.isEmpty()) {
+            throw new InconclusiveException(
+                    "Requests fail before the disturbance. " + String.join("; ", failing.values()));
+        }
+        check.before().ifPresent(error -> {
+            throw new InconclusiveException("Your check fails before the disturbance: " + error);
+        });
+    }
+
+    /**
+     * Disturbs the jobs, and returns what happened.
+     *
+     * @throws RuntimeException or an {@link AssertionError} if the cluster or Nonet failed
+     */
+    public RoundRecord run() {
+        Map<Group, List<Disk>> disks = setup.disks().read();
+        List<Allocation> before = jobs.running();
+        long relayFailures = setup.clients().relayFailures();
+        Stage stage = new Stage(setup, check, random, toUndo);
+        try (check;
+                ClusterWatch clusterWatch = new ClusterWatch(cluster, setup.disturbed()::contains);
+                JobWatch watch = new JobWatch(cluster, jobs)) {
+            disturb(stage, watch, disks);
+            Optional<CheckRecord> runs = endCheck();
+            List<RoundRecord.Traffic> traffic = setup.requestsSince(stage.begin).stream()
+                    .map(some -> new RoundRecord.Traffic(
+                            some, Optional.ofNullable(stage.notes.failing().get(some.probe()))))
+                    .toList();
+            boolean relayFailed = setup.clients().relayFailures() > relayFailures && !impact.has(Trait.CUTS_ALL_POWER);
+            Map<TrialJob, String> lacking = unhealthyJobs(watch);
+            Map<TrialJob, List<String>> leftovers = Leftovers.await(cluster, jobs, watch);
+            return new RoundRecord(
+                    disturbance.label(),
+                    impact,
+                    setup.limits(),
+                    stage.notes.evidence(),
+                    clusterWatch.trouble().or(() -> Optional.of(Relay.FailedException.WORDS)
+                            .filter(any -> relayFailed)),
+                    runs,
+                    traffic,
+                    watch.servicesDown.all(),
+                    jobs.all.stream()
+                            .map(job -> new JobRecord(
+                                    job.id(),
+                                    job.file,
+                                    job.substitutes,
+                                    jobs.missingServices(job.groups),
+                                    stage.notes.findings(job),
+                                    Optional.ofNullable(lacking.get(job)),
+                                    backAfter.getOrDefault(job, Duration.ZERO),
+                                    leftovers.getOrDefault(job, List.of()),
+                                    groups(job, lacking.containsKey(job), before, stage, watch)))
+                            .toList());
+        }
+    }
+
+    /** Repeats the disturbance until it has hit each group or task, unless a job fails before, or a repeat hits nothing new. */
+    private void disturb(Stage stage, JobWatch watch, Map<Group, List<Disk>> disksBefore) {
+        Map<Group, List<Disk>> disks = disksBefore;
+        Map<Group, List<String>> left = Map.of();
+        Map<Group, List<String>> leftBefore;
+        do {
+            long start = now();
+            disturber.run(stage);
+            unhealthy = stage.comeback.awaitBack();
+            check.awaitRun();
+            // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
+            boolean countsFromEnd = impact.kind() == Kind.INDIRECT || impact.kind() == Kind.OUTAGE;
+            measureBackAfter(
+                    watch, Math.max(start, countsFromEnd ? stage.faults.healedAt() : stage.faults.injectedAt()));
+            disks = compareDisks(disks);
+            leftBefore = left;
+            left = stage.victims.left();
+        } while (!left.isEmpty() && !left.equals(leftBefore) && unhealthy.isEmpty() && !stage.notes.hasFailure());
+        String why = unhealthy.isEmpty() && !stage.notes.hasFailure() ? "" : ", since a job had failed before";
+        left.forEach((group, things) ->
+                stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why));
+    }
+
+    private List<GroupRecord> groups(
+            TrialJob job, boolean isUnhealthy, List<Allocation> before, Stage stage, JobWatch watch) {
+        List<Allocation> after = job.running.running();
+        List<Allocation> healthy = isUnhealthy ? job.running.healthy() : after;
+        List<GroupRecord> groups = new ArrayList<>();
+        for (Group group : job.groups) {
+            List<Allocation> own = before.stream().filter(group::has).toList();
+            List<Allocation> seen = watch.allocations(group);
+            groups.add(new GroupRecord(
+                    group,
+                    job.onlyClientOf(group).map(NodeSpec::name),
+                    stage.victims.spared(group),
+                    own,
+                    seen,
+                    after.stream().filter(group::has).toList(),
+                    healthy.stream().anyMatch(group::has),
+                    watch.down.of(group),
+                    watch.copies(group),
+                    TaskOutput.ofFirstEnd(job.running, new TaskEvents(group, own, seen)),
+                    disks(group)));
+        }
+        return groups;
+    }
+
+    private DiskRecord disks(Group group) {
+        return setup.disks().record(group, diskChanges.getOrDefault(group, List.of()));
+    }
+
+    /** Whether the disturbance has changed values that {@link #undo} has not restored yet. */
+    public boolean hasChangedValues() {
+        return !toUndo.isEmpty();
+    }
+
+    /** Gives values that the disturbance has changed their old content. Safe to repeat. */
+    public void undo() {
+        while (!toUndo.isEmpty()) {
+            toUndo.pop().run();
+        }
+    }
+
+    /** Until a job's full count was healthy and its last request had failed. Of several repeats the longest counts. */
+    private void measureBackAfter(JobWatch watch, long since) {
+        List<Requests> requests = setup.requestsSince(since);
+        for (TrialJob job : jobs.all) {
+            long back = requests.stream()
+                    .filter(some -> job.groups.stream().anyMatch(some.probe()::reaches))
+                    .flatMap(some -> some.lastFailure().stream())
+                    .reduce(watch.lastIncomplete(job), Math::max);
+            backAfter.merge(
+                    job,
+                    Duration.ofNanos(Math.max(0, back - since)),
+                    (one, other) -> Collections.max(List.of(one, other)));
+        }
+    }
+
+    /** Returns the disks as they are now. */
+    private Map<Group, List<Disk>> compareDisks(Map<Group, List<Disk>> before) {
+        Map<Group, List<Disk>> after = setup.disks().read();
+        after.forEach((group, disks) -> {
+            if (disks.size() == group.count()) {
+                diskChanges
+                        .computeIfAbsent(group, any -> new ArrayList<>())
+                        .add(new DiskRecord.Change(before.getOrDefault(group, List.of()), disks));
+            }
+        });
+        return after;
+    }
+
+    private Optional<CheckRecord> endCheck() {
+        check.end();
+        // Connections go to the instances in turn, and only one of them may lack its data.
+        int times = jobs.groups().stream()
+                .filter(group -> !DataLoss.of(disks(group)).data().isEmpty())
+                .mapToInt(group -> 2 * group.count() - 1)
+                .max()
+                .orElse(1);
+        boolean mayStillFail =
+                impact.kind() != Kind.OUTAGE && CheckJudge.mayFail(impact, setup.limits(), jobs.groups());
+        return check.after(times, setup.limits().maxOutage().filter(any -> mayStillFail));
+    }
+
+    /** What each job that is not back lacks. One that fails again and again may be healthy just now. */
+    private Map<TrialJob, String> unhealthyJobs(JobWatch watch) {
+        Map<TrialJob, String> found = new HashMap<>();
+        unhealthy.ifPresent(words -> {
+            jobs.all.forEach(job -> job.shortcomings().ifPresent(own -> found.put(job, own)));
+            if (found.isEmpty()) {
+                TrialJob last = Collections.max(jobs.all, Comparator.comparingLong(watch::lastIncomplete));
+                found.put(last, "it does not stay healthy: " + words);
+            }
+        });
+        return found;
+    }
+
+    private long now() {
+        return cluster.timeline().nanos();
+    }
+}

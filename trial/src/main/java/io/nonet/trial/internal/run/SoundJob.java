@@ -1,0 +1,153 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.VaultNeeds;
+import io.nonet.scenarios.workload.internal.ProgramImage;
+import io.nonet.topology.Driver;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
+ *
+ * @param isSystem whether it runs on each client, or else on two
+ * @param inBridge whether its group has a network of its own
+ * @param inNomad whether its service has the provider {@code nomad}, or else {@code consul}
+ * @param readsVault whether a template reads a secret
+ * @param inMesh whether its service has a sidecar, which needs a bridge and Envoy's image
+ */
+public record SoundJob(
+        Driver driver, boolean isSystem, boolean inBridge, boolean inNomad, boolean readsVault, boolean inMesh) {
+    private static final String IMAGE = "nonet/sound:1";
+
+    private static final String READS_VAULT = """
+            vault { policies = ["nonet-sound"] }
+            template {
+              destination = "secrets/word"
+              change_mode = "noop"
+              data        = "{{ with secret `nonet/data/sound` }}{{ .Data.data.word }}{{ end }}"
+            }
+            """;
+
+    /** One without Vault and sidecar. */
+    public SoundJob(Driver driver, boolean isSystem, boolean inBridge, boolean inNomad) {
+        this(driver, isSystem, inBridge, inNomad, false, false);
+    }
+
+    /** A service in Consul, on the client's own network. */
+    public static SoundJob of(Driver driver) {
+        return new SoundJob(driver, false, false, false);
+    }
+
+    /** One for each type, driver, kind of network and provider of services that these jobs use together. */
+    public static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
+        Set<Driver> offered = topology.nomadClients().stream()
+                .flatMap(client -> topology.drivers(client).stream())
+                .collect(Collectors.toSet());
+        Set<SoundJob> found = new LinkedHashSet<>();
+        for (JobSpec job : jobs) {
+            JobModel model = JobModel.of(job);
+            for (GroupBlock group : model.groups()) {
+                List<String> used =
+                        group.tasks().stream().map(TaskBlock::driver).toList();
+                List<Driver> drivers = offered.stream()
+                        .filter(driver -> used.contains(driver.label()))
+                        .sorted()
+                        .toList();
+                boolean inBridge = group.isInBridge();
+                boolean inNomad = !topology.hasConsul()
+                        || group.lastingServices().stream().anyMatch(ServiceBlock::isInNomad);
+                // The group may use only drivers that the user's configuration has added.
+                for (Driver driver : drivers.isEmpty() ? List.of(Collections.max(offered)) : drivers) {
+                    found.add(new SoundJob(
+                            driver,
+                            model.isSystem(),
+                            inBridge,
+                            inNomad,
+                            model.usesVault(),
+                            inBridge && !inNomad && !group.proxies().isEmpty()));
+                }
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** The id of the job, and the name of its service. */
+    public String name() {
+        return "nonet-sound-" + driver.label().replace('_', '-') + (isSystem ? "-system" : "")
+                + (inBridge ? "-bridge" : "") + (inNomad ? "-nomad" : "") + (readsVault ? "-vault" : "")
+                + (inMesh ? "-mesh" : "");
+    }
+
+    /** The job's file, once the clients have its image. */
+    public JobFile prepare(Cluster cluster) {
+        if (driver == Driver.DOCKER) {
+            ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");
+        }
+        VaultNeeds secrets = readsVault
+                ? VaultNeeds.NONE.withSecret(
+                        "nonet/sound", "word", UUID.randomUUID().toString())
+                : VaultNeeds.NONE;
+        return file(cluster.topology()).withNeeds(JobNeeds.NONE.withVault(secrets));
+    }
+
+    public JobFile file(Topology topology) {
+        String ofService =
+                """
+                    count = %d
+                    migrate {
+                      min_healthy_time = "1s"
+                    }
+                    reschedule {
+                  delay          = "5s"
+                  delay_function = "constant"
+                  unlimited      = true
+                }
+                constraint {
+                      distinct_hosts = true
+                    }
+                """.formatted(Math.min(2, topology.nomadClients(driver).size()));
+        // Without a deployment only the stagger keeps the instances of a system job from stopping together.
+        String update = isSystem && !VersionFacts.SYSTEM_DEPLOYMENTS.holdsIn(topology)
+                ? "stagger = \"%s\"".formatted(driver == Driver.EXEC ? "40s" : "10s")
+                : "min_healthy_time = \"1s\"";
+        // A container's bridge ends with the Docker engine, and only a new allocation gets another.
+        // Other tasks get enough attempts to outlast a restart of the engine.
+        String attempts = (driver == Driver.DOCKER && inBridge) || inMesh ? "0" : "60";
+        boolean hasPools = topology.nomadClients().stream()
+                .anyMatch(client -> client.client().pool().isPresent());
+        String ofDocker = "image = \"" + IMAGE + "\"" + (inBridge ? "" : "\nports = [\"http\"]");
+        return new JobFile(
+                name() + ".nomad",
+                JobFile.shipped("sound")
+                        .hcl()
+                        .replace("@name", name())
+                        .replace("@datacenter", String.join("\", \"", topology.datacenters()))
+                        .replace("@pool", hasPools ? "node_pool = \"all\"" : "")
+                        .replace("@type", isSystem ? "system" : "service")
+                        .replace("@update", update)
+                        .replace("@placement", isSystem ? "" : ofService)
+                        .replace("@attempts", attempts)
+                        .replace("@mode", inBridge ? "bridge" : "host")
+                        .replace("@provider", inNomad ? "nomad" : "consul")
+                        .replace("@connect", inMesh ? "connect {\nsidecar_service {}\n}" : "")
+                        .replace("@vault", readsVault ? READS_VAULT : "")
+                        // Consul checks a new sidecar only within 10 s.
+                        .replace("min_healthy_time = \"1s\"", "min_healthy_time = \"" + (inMesh ? "12s" : "1s") + "\"")
+                        .replace("@driver", driver.label())
+                        .replace("@image", driver == Driver.DOCKER ? ofDocker : ""));
+    }
+}

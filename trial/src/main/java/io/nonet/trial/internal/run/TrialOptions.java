@@ -1,0 +1,87 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.JobCheck;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** All that a user chooses for a trial. {@link Trial} says what each means. Not thread-safe. */
+public final class TrialOptions {
+    private static final Duration LONGEST_TIME = Duration.ofHours(1);
+
+    private static final Duration LONGEST_REQUEST = Duration.ofMinutes(2);
+
+    public final List<JobFile> files;
+    /** The jobs of these files in their order, if they were read before, with the cluster's version of Nomad. */
+    public Optional<List<AdaptedJob>> read = Optional.empty();
+    /** The names of the files that were only found in a folder. A batch job among them is left out without harm to the verdict. */
+    public Set<String> foundInFolder = Set.of();
+
+    public Selection selection = Selection.USUAL;
+    public final List<ServiceRequest> requests = new ArrayList<>();
+    public Optional<String> service = Optional.empty();
+    public Optional<JobCheck> check = Optional.empty();
+    public Optional<Balancer> through = Optional.empty();
+    public long seed;
+    public boolean hasControl = true;
+    /** Whether data that is left behind counts against a job. */
+    public boolean looksAtFiles = true;
+
+    private Limits limits = Limits.DEFAULT;
+
+    public TrialOptions(List<JobFile> files) {
+        this.files = List.copyOf(files);
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    public void requestTimeout(Duration timeout) {
+        require("--request-timeout", timeout, Duration.ofMillis(1), LONGEST_REQUEST);
+        limits = new Limits(timeout, limits.hold(), limits.maxOutage());
+    }
+
+    public void hold(Duration time) {
+        require("--hold", time, Duration.ZERO, LONGEST_TIME);
+        limits = new Limits(limits.requestTimeout(), time, limits.maxOutage());
+    }
+
+    public void maxOutage(Duration time) {
+        require("--max-outage", time, Duration.ZERO, LONGEST_TIME);
+        limits = new Limits(limits.requestTimeout(), limits.hold(), Optional.of(time));
+    }
+
+    public boolean onlyStarts() {
+        return selection.all().isEmpty();
+    }
+
+    /** The options that were given, and do nothing since the jobs are only started. */
+    public List<String> idleOptions() {
+        return !onlyStarts()
+                ? List.of()
+                : Stream.of(
+                                check.map(any -> "--check"),
+                                requests.stream().findAny().map(any -> "--request"),
+                                through.map(any -> "--through"))
+                        .flatMap(Optional::stream)
+                        .toList();
+    }
+
+    private static void require(String option, Duration time, Duration least, Duration most) {
+        if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
+            throw new JobFileException("%s: expected a time from %d ms to %d min, found %s"
+                    .formatted(option, least.toMillis(), most.toMinutes(), Phrases.seconds(time)));
+        }
+    }
+}

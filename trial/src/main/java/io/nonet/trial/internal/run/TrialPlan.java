@@ -1,0 +1,63 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.round.Group;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Says of each disturbance that was asked for whether it runs, or why it is skipped. */
+public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
+    public TrialPlan {
+        runs = List.copyOf(runs);
+        skips = List.copyOf(skips);
+    }
+
+    /**
+     * A disturbance that does not run.
+     *
+     * @param isNamed whether the user asked for it by name; then the trial cannot pass
+     * @param lack the nodes that it needs; empty if it has another reason
+     */
+    public record Skip(Disturbance disturbance, boolean isNamed, String because, Optional<String> lack) {
+        @Override
+        public String toString() {
+            return disturbance.label() + " was skipped, because " + because;
+        }
+    }
+
+    /** As far as the nodes tell, which is known before a job is read. */
+    public static TrialPlan of(Selection selection, Topology topology) {
+        return plan(selection, topology, any -> Optional.empty());
+    }
+
+    public static TrialPlan of(Selection selection, Topology topology, List<Group> groups) {
+        return plan(selection, topology, disturber -> disturber.whyPointless(topology, groups));
+    }
+
+    private static TrialPlan plan(
+            Selection selection, Topology topology, Function<Disturber, Optional<String>> whyPointless) {
+        List<Disturbance> runs = new ArrayList<>();
+        List<Skip> skips = new ArrayList<>();
+        for (Disturbance one : selection.all()) {
+            Disturber disturber = Disturber.of(one);
+            Optional<String> lack = disturber.lackIn(topology);
+            lack.map(nodes -> "it needs " + nodes)
+                    .or(() -> whyPointless.apply(disturber))
+                    .ifPresentOrElse(
+                            because -> skips.add(new Skip(one, selection.named().contains(one), because, lack)),
+                            () -> runs.add(one));
+        }
+        return new TrialPlan(runs, skips);
+    }
+
+    /** Such as {@code drained-client needs 2 nomad-clients}, for each that lacks nodes; empty if none does. */
+    public Optional<String> lacks() {
+        return skips.stream()
+                .flatMap(skip -> skip.lack().map(nodes -> skip.disturbance().label() + " needs " + nodes).stream())
+                .reduce((some, more) -> some + ", " + more);
+    }
+}

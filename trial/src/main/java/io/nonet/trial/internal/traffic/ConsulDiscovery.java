@@ -1,0 +1,83 @@
+package io.nonet.trial.internal.traffic;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.consul.ServiceInstance;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.workload.Instances;
+import io.nonet.trial.internal.traffic.Discovery.Instance;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Follows a service in Consul, and corrects two errors of Consul's servers for which a job is not to blame. */
+public final class ConsulDiscovery implements Discovery {
+    /** An agent that does not answer must not hold up the news of the other instances. */
+    private static final Duration AGENT_TIMEOUT = Duration.ofMillis(500);
+
+    private final Instances instances;
+
+    public ConsulDiscovery(Cluster cluster, String service, Predicate<String> isDisturbed) {
+        this.instances = Instances.follow(cluster.consul(), service, health(cluster, isDisturbed), cluster.timeline());
+    }
+
+    /**
+     * Whether an instance counts as healthy. Not thread-safe.
+     *
+     * <ul>
+     *   <li>On a busy host Consul may report a working node as failed. So a node's own check counts only if it is disturbed.
+     *   <li>An agent whose node has just returned may fail to tell the servers that an instance is gone, and tries again only after 15 to
+     *       30 s ({@code retryFailIntv} in {@code agent/ae/ae.go} of Consul 1.14.3). So there the agent must still have the instance.
+     * </ul>
+     */
+    public static Predicate<ServiceInstance> health(Cluster cluster, Predicate<String> isDisturbed) {
+        Set<String> wereAway = new HashSet<>();
+        return instance -> {
+            String node = instance.node().name();
+            if (!isDisturbed.test(node)) {
+                wereAway.remove(node);
+                return instance.checks().stream()
+                        .allMatch(
+                                check -> check.isPassing() || check.serviceId().isEmpty());
+            }
+            if (instance.checks().stream()
+                    .anyMatch(check -> !check.isPassing() && check.serviceId().isEmpty())) {
+                wereAway.add(node);
+            }
+            return instance.isPassing() && (!wereAway.contains(node) || isAtItsAgent(cluster, instance));
+        };
+    }
+
+    private static boolean isAtItsAgent(Cluster cluster, ServiceInstance instance) {
+        try {
+            return cluster.consul(cluster.topology().node(instance.node().name()))
+                    .withCallTimeout(AGENT_TIMEOUT)
+                    .services()
+                    .ids()
+                    .contains(instance.service().id());
+        } catch (ClientException | MachineException e) {
+            // The next answer of the servers asks again, within a second.
+            return false;
+        }
+    }
+
+    @Override
+    public List<Instance> now() {
+        return instances.now().stream()
+                .map(found -> new Instance(
+                        found.service().id(),
+                        ServiceBlock.allocationId(found.service().id()).orElse(""),
+                        found.node().name(),
+                        found.effectiveAddress(),
+                        found.service().port()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        instances.close();
+    }
+}

@@ -1,0 +1,244 @@
+package io.nonet.trial.internal.traffic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.jobs.internal.relay.Dialer;
+import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.ServiceProbe.Call;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import okhttp3.ConnectionPool;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+
+/**
+ * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
+ * are for the names of its real cluster. Safe for use by several threads.
+ */
+public final class ProbeClient implements ServiceTraffic.Client {
+
+    private static final int LONGEST_BODY = 200;
+    private static final int MOST_REDIRECTS = 5;
+    /** A {@code HealthCheckResponse} with the status {@code SERVING} in gRPC's framing. */
+    private static final byte[] SERVING = {0, 0, 0, 0, 2, 0x08, 1};
+
+    private final Call call;
+    private final Dialer dialer;
+    private final Supplier<Optional<Target>> nextTarget;
+    private final LongSupplier nanos;
+    private final OkHttpClient http;
+    private volatile boolean keepsBodies = true;
+    private volatile Optional<Balancer> balancer = Optional.empty();
+
+    public ProbeClient(
+            Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
+        this.call = call;
+        this.dialer = dialer;
+        this.nextTarget = nextTarget;
+        this.nanos = nanos;
+        OkHttpClient.Builder builder = new OkHttpClient.Builder()
+                .proxy(Proxy.NO_PROXY)
+                .socketFactory(dialer.sockets())
+                .callTimeout(timeout)
+                .readTimeout(timeout)
+                .fastFallback(false)
+                .followRedirects(false)
+                .retryOnConnectionFailure(false);
+        if (call.tls()) {
+            AnyCertificate trust = new AnyCertificate();
+            builder.sslSocketFactory(trust.sockets(), trust).hostnameVerifier((host, session) -> true);
+        } else if (call.protocol() == ServiceProbe.Protocol.GRPC) {
+            builder.protocols(List.of(Protocol.H2_PRIOR_KNOWLEDGE));
+        }
+        this.http = builder.build();
+    }
+
+    /** From now on its answers have no bodies. Returns this client. */
+    public ProbeClient withoutBodies() {
+        keepsBodies = false;
+        return this;
+    }
+
+    /** From now on the errors that this balancer answers itself are named so, such as {@code 502 of traefik}. */
+    public void behind(Balancer inFront) {
+        balancer = Optional.of(inFront);
+    }
+
+    @Override
+    public String operation() {
+        return switch (call.protocol()) {
+            case HTTP -> call.method().toLowerCase(Locale.ROOT);
+            case GRPC -> "grpc-health";
+            case TCP -> "connect";
+        };
+    }
+
+    @Override
+    public Answered request(long start) {
+        Optional<Target> target = nextTarget.get();
+        if (target.isEmpty()) {
+            return new Answered("nobody", start, Duration.ZERO, "", Optional.of(Requests.NO_INSTANCE));
+        }
+        String body = "";
+        Optional<String> error = Optional.empty();
+        try {
+            body = send(target.get());
+        } catch (BadAnswer e) {
+            error = Optional.ofNullable(e.getMessage());
+        } catch (IOException e) {
+            error = Optional.of(Relay.reason(e));
+        }
+        return new Answered(
+                target.get().toString(),
+                start,
+                Duration.ofNanos(nanos.getAsLong() - start),
+                keepsBodies ? body : "",
+                error);
+    }
+
+    /** Returns the beginning of a good answer. */
+    private String send(Target target) throws IOException {
+        if (call.protocol() == ServiceProbe.Protocol.TCP) {
+            try (Socket socket = dialer.socket(Duration.ZERO)) {
+                socket.connect(target.socketAddress());
+                dialer.requireReached(socket);
+                return "";
+            }
+        }
+        // A pool of its own: another client would share an HTTP/2 connection, and lose it when this one is done.
+        OkHttpClient client = http.newBuilder()
+                .connectionPool(new ConnectionPool())
+                .dns(name -> List.of(target.socketAddress().getAddress()))
+                .build();
+        HttpUrl root = new HttpUrl.Builder()
+                .scheme(call.tls() ? "https" : "http")
+                .host(call.serverName().isEmpty() ? target.address() : call.serverName())
+                .port(target.port())
+                .build();
+        try {
+            return call.protocol() == ServiceProbe.Protocol.GRPC
+                    ? askHealth(client, root)
+                    : ask(client, httpRequest(root), MOST_REDIRECTS);
+        } finally {
+            client.connectionPool().evictAll();
+        }
+    }
+
+    private Request httpRequest(HttpUrl root) {
+        Headers.Builder headers = new Headers.Builder();
+        call.headers().get().forEach((name, values) -> values.forEach(value -> headers.addUnsafeNonAscii(name, value)));
+        if (!call.body().get().isEmpty() && headers.get("Content-Type") == null) {
+            boolean isJson =
+                    call.body().get().startsWith("{") || call.body().get().startsWith("[");
+            headers.set("Content-Type", isJson ? "application/json" : "application/x-www-form-urlencoded");
+        }
+        boolean hasBody = !call.method().matches("GET|HEAD")
+                && (!call.body().get().isEmpty() || call.method().matches("POST|PUT|PATCH"));
+        return new Request.Builder()
+                .url(root.toString().replaceFirst("/$", "") + call.path())
+                .headers(headers.set("Connection", "close").build())
+                .method(
+                        call.method(),
+                        hasBody ? RequestBody.create(call.body().get().getBytes(UTF_8)) : null)
+                .build();
+    }
+
+    /** Follows redirects within the instance. One that leads elsewhere is a good answer. */
+    private String ask(OkHttpClient client, Request request, int redirects) throws IOException {
+        HttpUrl next;
+        try (Response response = client.newCall(request).execute()) {
+            String body = response.peekBody(LONGEST_BODY).string();
+            // An answer that breaks off is a failure.
+            response.body().byteStream().transferTo(OutputStream.nullOutputStream());
+            if (response.code() >= 400 || (response.isRedirect() && redirects == 0)) {
+                throw new BadAnswer(response.code()
+                        + balancer.filter(one -> isOwnError(one, response.code(), body))
+                                .map(one -> " of " + one.label())
+                                .orElse(""));
+            }
+            HttpUrl url = request.url();
+            next = response.isRedirect() ? url.resolve(requireNonNullElse(response.header("Location"), "")) : null;
+            if (next == null || !Objects.equals(next.resolve("/"), url.resolve("/"))) {
+                return body;
+            }
+        }
+        return ask(client, request.newBuilder().url(next).get().build(), redirects - 1);
+    }
+
+    /** Whether an error is one that a balancer answers itself, for lack of a route or of an instance that answers. */
+    private static boolean isOwnError(Balancer balancer, int status, String body) {
+        return switch (balancer) {
+            case TRAEFIK ->
+                Set.of(
+                                "404 404 page not found\n",
+                                "502 Bad Gateway",
+                                "503 no available server\n",
+                                "504 Gateway Timeout")
+                        .contains(status + " " + body);
+            case FABIO -> body.isEmpty() && Set.of(404, 502, 504).contains(status);
+        };
+    }
+
+    /** Calls {@code grpc.health.v1.Health/Check}, whose request has one field: the service's name. */
+    private String askHealth(OkHttpClient client, HttpUrl root) throws IOException {
+        byte[] name = call.path().getBytes(UTF_8);
+        ByteArrayOutputStream message = new ByteArrayOutputStream();
+        if (name.length > 0) {
+            message.write(0x0a);
+            for (int rest = name.length; rest > 0; rest >>= 7) {
+                message.write((rest & 0x7f) | (rest > 0x7f ? 0x80 : 0));
+            }
+            message.writeBytes(name);
+        }
+        byte[] frame = ByteBuffer.allocate(5 + message.size())
+                .put((byte) 0)
+                .putInt(message.size())
+                .put(message.toByteArray())
+                .array();
+        Request request = new Request.Builder()
+                .url(root + "grpc.health.v1.Health/Check")
+                .header("TE", "trailers")
+                .post(RequestBody.create(frame, MediaType.get("application/grpc")))
+                .build();
+        try (Response response = client.newCall(request).execute()) {
+            if (!Arrays.equals(response.peekBody(LONGEST_BODY).bytes(), SERVING)) {
+                throw new BadAnswer("not serving");
+            }
+            return "SERVING";
+        }
+    }
+
+    /** The service answered, but not well; the message says how. */
+    public static final class BadAnswer extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public BadAnswer(String how) {
+            super(how);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.Lookup;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.verdict.TaskEvents.Happened;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Why a group failed: what Nomad did to its tasks, by their events, and what to change. */
+public final class Causes {
+    private static final Pattern PORT_TAKEN =
+            Pattern.compile("(?i)address (already )?in use|port is already allocated|EADDRINUSE");
+    private static final int LONGEST_OUTPUT = 200;
+
+    public final List<Finding> findings = new ArrayList<>();
+    public final List<Advice> advice = new ArrayList<>();
+
+    private final Group group;
+    private final TaskEvents events;
+    private final List<String> output;
+
+    /**
+     * Explains the events since the disturbance began.
+     *
+     * @param output the last lines of the {@linkplain TaskEvents#firstEnd first task that ended}
+     */
+    public Causes(Group group, TaskEvents events, List<String> output) {
+        this.group = group;
+        this.events = events;
+        this.output = output;
+        templateRestarts();
+        restartsByChecks();
+        ends();
+    }
+
+    private void templateRestarts() {
+        List<Happened> restarts = events.restarts("Template");
+        restarts.stream().map(Happened::task).distinct().forEach(task -> {
+            long instances = restarts.stream()
+                    .filter(one -> one.task().equals(task))
+                    .map(one -> one.allocation().id())
+                    .distinct()
+                    .count();
+            findings.add(Findings.cause(
+                    "template-restart",
+                    "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
+                                    .formatted(task, Phrases.count(instances, "instance"), group)
+                            + " instances at once, but for the template's splay, and leaves them listed as healthy."));
+            if (templatesOf(task).anyMatch(TemplateBlock::isEnvironment)) {
+                findings.add(
+                        Findings.cause(
+                                "template-restart",
+                                "A template with env = true can only restart task " + task
+                                        + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
+            }
+            changeMode(
+                    task,
+                    "restart",
+                    "Let the task reload the file on a signal; use the signal that its program reloads on. If it cannot, set a"
+                            + " splay much longer than a restart, such as splay = \"60s\", so that instances rarely restart together.");
+        });
+    }
+
+    private void restartsByChecks() {
+        events.restarts("healthcheck").stream()
+                .findFirst()
+                .ifPresent(one -> findings.add(Findings.cause(
+                        "check-restart",
+                        "Nomad restarted " + one.subject() + " by its check_restart ("
+                                + one.event().displayMessage()
+                                + "). Raise its grace or limit, and check only what a restart can mend.")));
+    }
+
+    /** The first task that ended by itself or could not start, and the first that Nomad did not restart. */
+    private void ends() {
+        events.firstEnd().ifPresent(this::end);
+        events.firstNotRestarted()
+                .ifPresent(one -> findings.add(Findings.cause(
+                        "not-restarted",
+                        "Nomad did not restart " + one.subject() + ": "
+                                + one.event().displayMessage() + ". The block restart decides that.")));
+    }
+
+    private void end(Happened one) {
+        Event event = one.event();
+        List<String> lines = one.isExit() ? output : List.of();
+        Optional<String> taken = Stream.concat(Stream.of(event.displayMessage()), lines.stream())
+                .filter(line -> PORT_TAKEN.matcher(line).find())
+                .findFirst();
+        if (taken.isPresent()) {
+            findings.add(Findings.cause(
+                    "port-taken",
+                    "A port of " + one.subject() + " was taken: " + Phrases.shortened(taken.get(), LONGEST_OUTPUT)
+                            + ". Declare the port in the block network and listen on NOMAD_PORT_<label>, so that Nomad keeps"
+                            + " instances apart."));
+        } else if (event.details().getOrDefault("oom_killed", "").equals("true")) {
+            findings.add(Findings.cause(
+                    "out-of-memory", "The kernel killed " + one.subject() + " for lack of memory. Raise its memory."));
+        } else {
+            String last = lines.isEmpty()
+                    ? ""
+                    : "; its last output: " + Phrases.shortened(lines.get(lines.size() - 1), LONGEST_OUTPUT);
+            findings.add(Findings.cause(
+                    "task-ended",
+                    (one.isExit()
+                                    ? "Without being told to, " + one.subject() + " ended"
+                                    : "Nomad could not run " + one.subject())
+                            + " (" + event.displayMessage() + ")" + last));
+        }
+    }
+
+    /** Explains requests that do not succeed again by the templates that look up services. */
+    public void staleAddresses() {
+        group.block().tasks().forEach(task -> task.templates().forEach(template -> {
+            if (!template.lookups().isEmpty()) {
+                staleAddresses(task.name(), template);
+            }
+        }));
+    }
+
+    private void staleAddresses(String task, TemplateBlock template) {
+        String subject = "The template " + template.destination() + " of task " + task + " lists the instances of "
+                + Phrases.some(template.lookups().stream().map(Lookup::service).toList());
+        String mode = template.changeMode();
+        if (mode.equals("noop")) {
+            findings.add(
+                    Findings.cause(
+                            "stale-template",
+                            subject
+                                    + ", but has change_mode = \"noop\": the task is not told when they move, and keeps the old addresses."));
+            changeMode(
+                    task, "noop", "Tell the task when the file changes; use the signal that its program reloads on.");
+        } else if (mode.equals("signal")) {
+            findings.add(Findings.cause(
+                    "stale-template",
+                    subject + ", and sends " + template.changeSignal()
+                            + " when they move. Check that the program reloads on that change_signal; else use change_mode = \"restart\""
+                            + " with a splay."));
+        }
+    }
+
+    /** Advises a signal for each template of a task that has this mode, and reads something that can change. */
+    private void changeMode(String task, String mode, String why) {
+        templatesOf(task)
+                .filter(template -> template.changeMode().equals(mode))
+
+                // Nomad refuses a signal for these: a process cannot load its environment again.
+                .filter(template -> !template.isEnvironment())
+                .filter(template -> !template.calls().isEmpty())
+                .forEach(template ->
+                        advice.add(new Advice("change_mode", why + Phrases.line(template.origin()), """
+                        group "%s" {
+                          task "%s" {
+                            template {
+                              destination   = "%s"
+                              change_mode   = "signal"
+                              change_signal = "SIGHUP"
+                            }
+                          }
+                        }""".formatted(
+                                        group.name(), task, template.destination()))));
+    }
+
+    private Stream<TemplateBlock> templatesOf(String task) {
+        return group.block().tasks().stream()
+                .filter(own -> own.name().equals(task))
+                .flatMap(own -> own.templates().stream());
+    }
+
+    /** Explains that a new instance failed its requests for this time. */
+    public void earlyCheck(ServiceProbe probe, Duration time) {
+        boolean hasCheck =
+                probe.registrations().stream().anyMatch(block -> !block.checks().isEmpty());
+        findings.add(Findings.cause(
+                "early-check",
+                (hasCheck
+                                ? "The check of service " + probe.service() + " passed"
+                                : "Nomad listed service " + probe.service())
+                        + " before a new instance was ready: it failed requests for " + Phrases.seconds(time)
+                        + ". Let a check ask what clients ask, at their port."));
+    }
+
+    /** Explains that the user's check failed while instances were replaced that passed their own. */
+    public void weakCheck(ServiceProbe probe) {
+        findings.add(Findings.cause(
+                "early-check",
+                "Nomad took the new instances of service " + probe.service()
+                        + " for healthy while your check failed. If their"
+                        + " check passed before the service was ready, let it ask what yours asks."));
+    }
+
+    /** Advises what keeps the data that was left behind. */
+    public void lostData(DataLoss loss, boolean wasStopped) {
+        boolean onOwnDisk = loss.places().contains(Place.DATA) || loss.places().contains(Place.LOCAL);
+        if (onOwnDisk && wasStopped && !group.block().disk().migrates()) {
+            advice.add(new Advice(
+                    "ephemeral_disk",
+                    "Let Nomad copy alloc/data and local to the replacement. It cannot when a client is lost: data that must outlive"
+                            + " one belongs on shared storage or in a database.",
+                    """
+                    group "%s" {
+                      ephemeral_disk {
+                        sticky  = true
+                        migrate = true
+                      }
+                    }""".formatted(group.name())));
+        } else if (!loss.data().isEmpty()) {
+            findings.add(Findings.cause(
+                    "data-stays",
+                    loss.places().contains(Place.VOLUME) || loss.places().contains(Place.HOST_PATH)
+                            ? "A volume or path of a client stays there, whatever ephemeral_disk says, and Nomad may start the"
+                                    + " replacement anywhere. Tie " + group
+                                    + " to the client that has its data with a constraint, or use"
+                                    + " storage that all clients share."
+                            : "Nomad moves only alloc/data and local, and only from a client that it can reach. Keep the data in a"
+                                    + " volume and tie " + group
+                                    + " to its client with a constraint, or use shared storage."));
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a verdict on a job covers.
+ *
+ * @param asked each probe, and the user's check
+ * @param notChecked what nobody checked
+ */
+public record Coverage(List<String> asked, List<String> notChecked) {
+
+    public static Coverage of(RoundRecord round, JobRecord job) {
+        List<Group> groups = job.groups().stream().map(GroupRecord::group).toList();
+        boolean hasCheck = round.check().isPresent();
+        List<ServiceProbe> own = round.traffic().stream()
+                .map(RoundRecord.Traffic::probe)
+                .filter(probe -> groups.stream().anyMatch(probe::reaches))
+                .toList();
+        List<String> asked =
+                new ArrayList<>(own.stream().map(ServiceProbe::toString).toList());
+        List<String> notChecked = new ArrayList<>(job.substitutes().notChecked());
+        groups.stream()
+                .flatMap(group -> group.services().stream().map(ServiceBlock::name))
+                .distinct()
+                .forEach(service -> {
+                    List<ServiceProbe> sent = own.stream()
+                            .filter(probe -> probe.service().equals(service))
+                            .toList();
+                    if (sent.isEmpty()) {
+                        notChecked.add("service " + service + " got no request from Nonet");
+                    } else if (!hasCheck
+                            && sent.stream().allMatch(probe -> probe.call().protocol() == ServiceProbe.Protocol.TCP)) {
+                        notChecked.add("whether service " + service + " answers anything on its connections");
+                    }
+                });
+        if (hasCheck) {
+            asked.add("your check");
+            notChecked.add("data and work that your check does not look at");
+        } else {
+            notChecked.add("whether the job's data is right, and whether its work gets done (--check COMMAND)");
+        }
+        for (GroupRecord seen : job.groups()) {
+            seen.disks().notRead().ifPresent(why -> notChecked.add("the files of " + seen.group() + ", " + why));
+            DataLoss.of(seen.disks())
+                    .unseen()
+                    .keySet()
+                    .forEach(folder -> notChecked.add(
+                            "some files of " + seen.group() + " in " + folder + ", which has too many to look at"));
+        }
+        groups.stream()
+                .filter(group -> group.block().proxies().stream()
+                        .anyMatch(proxy -> !proxy.routes().isEmpty()))
+                .forEach(group -> notChecked.add(
+                        "the calls of " + group + " through the mesh after its start, unless requests make them"));
+        own.stream()
+                .flatMap(probe -> probe.through().stream())
+                .distinct()
+                .forEach(balancer -> notChecked.add("the settings of your own " + balancer.label()
+                        + (balancer == Balancer.TRAEFIK
+                                ? ": this one learns of changes within 1 s, and by default that takes up to 17 s"
+                                : "")));
+        return new Coverage(asked, notChecked);
+    }
+}

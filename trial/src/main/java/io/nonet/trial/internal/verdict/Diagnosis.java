@@ -1,0 +1,102 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.advice.JobAdvice;
+import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.Trait;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one group had to do with its job's verdict, and what to change in it.
+ *
+ * @param hasSuffered whether one of the group's services failed
+ */
+public record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered) {
+    public Causes causes() {
+        Group group = seen.group();
+        Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
+        if (round.impact().has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
+            causes.findings.removeIf(cause -> cause.id().equals("task-ended"));
+        }
+        for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
+            if (some.stillFailing().isPresent()) {
+                causes.staleAddresses();
+            } else {
+                round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
+            }
+        }
+        boolean wasStopped = round.impact().stopsInstances();
+        DataLoss loss = DataLoss.of(seen.disks());
+        causes.lostData(loss, wasStopped);
+        boolean onlyTheCheckFailed = checkFailed()
+                && !hasSuffered
+                && causes.findings.isEmpty()
+                && loss.data().isEmpty();
+        if (onlyTheCheckFailed && wasStopped && seen.seen().size() > group.count()) {
+            traffic().stream().findFirst().ifPresent(some -> causes.weakCheck(some.probe()));
+        }
+        return causes;
+    }
+
+    public List<Advice> advice() {
+        List<Advice> all = traffic().isEmpty()
+                ? JobAdvice.forOutage(symptoms(), seen.group())
+                : JobAdvice.of(symptoms(), seen.group());
+        // More instances would be on the same host.
+        boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
+        return all.stream()
+                .filter(change -> !isPinned || !Set.of("count", "spread").contains(change.stanza()))
+                .toList();
+    }
+
+    public List<Advice> adviceToASurvivor() {
+        return traffic().isEmpty() ? List.of() : JobAdvice.forSurvivor(round.impact(), seen.group());
+    }
+
+    private Symptoms symptoms() {
+        int failed = traffic().isEmpty()
+                ? 1
+                : traffic().stream()
+                        .mapToInt(some -> some.requests().failed().size())
+                        .sum();
+        return new Symptoms(
+                round.impact(),
+                hasSuffered ? failed : 0,
+                hasSuffered && round.downFor(seen).compareTo(round.limits().oneLostRequest()) > 0,
+                job.unhealthy().isEmpty(),
+                seen.group().services().stream()
+                        .mapToInt(service -> round.instances(service.name()))
+                        .min()
+                        .orElse(0),
+                seen.before().stream().map(Allocation::nodeName).distinct().count() == 1,
+                JobAdvice.killedTask(seen.seen()),
+                mayHaveTwin());
+    }
+
+    /** Whether all that was seen says that the group only answers questions: a twin of one that keeps data or works alone does harm. */
+    private boolean mayHaveTwin() {
+        return traffic().stream().anyMatch(some -> some.probe().speaksHttp())
+                && traffic().stream()
+                        .noneMatch(some -> some.probe().isChosen()
+                                && !some.probe().call().method().matches("GET|HEAD"))
+                && !seen.disks().wroteData()
+                && !checkFailed()
+                && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());
+    }
+
+    private List<Traffic> traffic() {
+        return round.trafficOf(seen.group());
+    }
+
+    private boolean checkFailed() {
+        return Findings.anyFailure(CheckJudge.findings(round));
+    }
+}

@@ -1,0 +1,388 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Single;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Reach;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Span;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives the verdict on the jobs of a round. It depends on nothing but the {@link RoundRecord}. */
+public final class RoundJudge {
+    /** For a service to learn that a single instance that it needs is back. */
+    private static final Duration TO_FOLLOW = Duration.ofSeconds(10);
+
+    private final RoundRecord round;
+    private final JobRecord job;
+    private final Limits limits;
+    private final Impact impact;
+    private final List<Traffic> traffic;
+    private final List<Finding> ofCheck;
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<Advice> advice = new ArrayList<>();
+    /** The groups whose services suffered. */
+    private final Set<Group> suffered = new HashSet<>();
+
+    private RoundJudge(RoundRecord round, JobRecord job) {
+        this.round = round;
+        this.job = job;
+        this.limits = round.limits();
+        this.impact = round.impact();
+        this.traffic = round.traffic().stream()
+                .filter(some -> groups().anyMatch(some.probe()::reaches))
+                .toList();
+        this.ofCheck = CheckJudge.findings(round);
+    }
+
+    /** One result for each job. */
+    public static List<JobTried> verdicts(RoundRecord round) {
+        return round.jobs().stream()
+                .map(job -> new RoundJudge(round, job).verdict())
+                .toList();
+    }
+
+    /** Whether the jobs can take the next disturbance as they are. */
+    public static boolean areBack(RoundRecord round) {
+        return round.jobs().stream().allMatch(job -> job.unhealthy().isEmpty())
+                && !hasFailedMidway(round)
+                && !Findings.anyFailure(CheckJudge.findings(round));
+    }
+
+    /** Whether the disturbance itself has seen a job fail. */
+    private static boolean hasFailedMidway(RoundRecord round) {
+        return round.traffic().stream().anyMatch(some -> some.stillFailing().isPresent())
+                || round.jobs().stream().anyMatch(job -> Findings.anyFailure(job.findings()));
+    }
+
+    private Stream<Group> groups() {
+        return job.groups().stream().map(GroupRecord::group);
+    }
+
+    private JobTried verdict() {
+        findings.addAll(job.findings());
+        job.unhealthy()
+                .ifPresent(words -> findings.add(Findings.failure("unhealthy", "The job did not come back: " + words)));
+        traffic.forEach(this::judgeRequests);
+        job.groups().forEach(this::judgeGroup);
+        findings.addAll(ofCheck);
+        judgeAllocations();
+        judgeReturnOfPower();
+        job.leftovers().forEach(words -> findings.add(Findings.failure("left-over", words)));
+        boolean hasFailed = Findings.anyFailure(findings);
+        for (GroupRecord seen : job.groups()) {
+            Diagnosis diagnosis = new Diagnosis(round, job, seen, suffered.contains(seen.group()));
+            if (hasFailed) {
+                Causes causes = diagnosis.causes();
+                findings.addAll(causes.findings);
+                advice.addAll(causes.advice);
+            }
+            advice.addAll(hasFailed ? diagnosis.advice() : diagnosis.adviceToASurvivor());
+        }
+        if (impact.has(Trait.TAKES_CLIENT_AWAY)) {
+            job.groups().forEach(this::notePinned);
+        }
+        Coverage coverage = Coverage.of(round, job);
+        Ruling ruling = rule(coverage);
+        List<Requests> requests = traffic.stream().map(Traffic::requests).toList();
+        return new JobTried(
+                round.disturbance(),
+                ruling.verdict(),
+                ruling.reason(),
+                requests.stream().map(some -> some.all().size()).reduce(Integer::sum),
+                requests.stream().map(some -> some.failed().size()).reduce(Integer::sum),
+                requests.stream().map(Requests::silence).max(Comparator.naturalOrder()),
+                backAfter(),
+                job.leftovers(),
+                advice.stream().distinct().toList(),
+                Optional.of(new Details(
+                        job.id(),
+                        job.file(),
+                        coverage.asked(),
+                        coverage.notChecked(),
+                        findings.stream().distinct().toList(),
+                        job.groups().stream()
+                                .filter(seen -> isSingle(seen.group()))
+                                .map(this::single)
+                                .toList())));
+    }
+
+    /** Nobody expects answers without power, so the outage has a limit only if the user gave one. */
+    private void judgeReturnOfPower() {
+        backAfter()
+                .filter(time -> impact.has(Trait.CUTS_ALL_POWER)
+                        && limits.maxOutage()
+                                .filter(limit -> time.compareTo(limit) > 0)
+                                .isPresent())
+                .ifPresent(time -> findings.add(Findings.failure(
+                        "outage",
+                        "the job was back only " + Phrases.seconds(time) + " after the power" + limits.tooLong(),
+                        time)));
+    }
+
+    private void notePinned(GroupRecord seen) {
+        seen.pinnedTo()
+                .ifPresent(
+                        client -> findings.add(
+                                Findings.note(
+                                        "pinned",
+                                        "Only " + client + " can run " + seen.group()
+                                                + ", which is pinned to it. While that host is away, nothing replaces its instances.")));
+    }
+
+    private record Ruling(Verdict verdict, String reason) {}
+
+    private Ruling rule(Coverage coverage) {
+        String failures = Stream.of(Finding.FAILURE, Finding.CAUSE)
+                .flatMap(kind ->
+                        findings.stream().filter(finding -> finding.kind().equals(kind)))
+                .map(Finding::text)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        if (impact.has(Trait.MAKES_UP_VALUES)
+                && !job.substitutes().standIns()
+                && backAfter().isEmpty()) {
+            return excused(
+                    Findings.NOT_SHOWN,
+                    "The job does not work with the value that Nonet made up, which may be right. --stand-ins tests its templates alone.\n"
+                            + failures);
+        }
+        // No trouble elsewhere explains that an instance leaves its data behind.
+        boolean lostData = findings.stream()
+                .anyMatch(finding ->
+                        finding.id().equals(DataLoss.ID) && finding.kind().equals(Finding.FAILURE));
+        if (Findings.anyFailure(findings)
+                && (round.trouble().isEmpty() || (lostData && impact.kind() != Kind.INDIRECT))) {
+            return new Ruling(Verdict.FAILED, failures);
+        }
+        if (Findings.anyFailure(findings)) {
+            return excused("cluster-trouble", Findings.excuse(round.trouble().orElseThrow(), failures));
+        }
+        Optional<Finding> notShown = findings.stream()
+                .filter(finding -> finding.id().equals(Findings.NOT_SHOWN))
+                .findFirst();
+        if (notShown.isPresent()) {
+            return new Ruling(Verdict.INCONCLUSIVE, notShown.get().text());
+        }
+        boolean isAskedByUser = round.check().isPresent()
+                || traffic.stream().anyMatch(some -> some.probe().isChosen());
+        if (!job.missingServices().isEmpty() && !isAskedByUser) {
+            return inconclusive(
+                    "missing-service",
+                    String.join("\n", job.missingServices())
+                            + "\nIf the job works without it, show that with --request or --check.");
+        }
+        if (coverage.asked().isEmpty()) {
+            boolean hasService =
+                    groups().flatMap(group -> group.services().stream()).anyMatch(ServiceProbe::canAsk);
+            return inconclusive(
+                    Finding.NOT_CHECKED,
+                    "The job came back, not checked: nothing was asked of it, and nothing checked its work. Check it with "
+                            + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "") + "--check COMMAND.");
+        }
+        return new Ruling(Verdict.PASSED, round.evidence());
+    }
+
+    /** Withdraws what blames the job. */
+    private Ruling excused(String id, String reason) {
+        advice.clear();
+        findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
+        return inconclusive(id, reason);
+    }
+
+    private Ruling inconclusive(String id, String reason) {
+        findings.add(Findings.note(id, reason));
+        return new Ruling(Verdict.INCONCLUSIVE, reason);
+    }
+
+    private void judgeRequests(Traffic some) {
+        ServiceProbe probe = some.probe();
+        List<Group> groups = groups().filter(probe::reaches).toList();
+        List<Finding> found = new ArrayList<>();
+        some.stillFailing()
+                .ifPresent(words -> found.add(Findings.failure("not-back", "Requests do not succeed again. " + words)));
+        if (impact.kind() == Kind.OUTAGE) {
+            findings.addAll(found);
+            return;
+        }
+        found.addAll(some.requests()
+                .judge(impact.kind(), round.instances(probe), limits, request -> isExcused(groups, request)));
+        // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
+        // outage.
+        round.unready(some)
+                .filter(time -> found.isEmpty() && round.instances(probe) > 1)
+                .filter(time -> time.compareTo(limits.acceptableOutage()) > 0)
+                .ifPresent(time -> found.add(Findings.failure(
+                        "failed-requests",
+                        probe + ": a new instance failed its requests for " + Phrases.seconds(time),
+                        time)));
+        findings.addAll(found);
+        if (!found.isEmpty()) {
+            suffered.addAll(groups);
+        }
+    }
+
+    /** Whether the user accepts outages, and a single instance that these groups need was down at the time of a request. */
+    private boolean isExcused(List<Group> groups, Answered request) {
+        return limits.maxOutage().isPresent()
+                && round.groups().stream()
+                        .filter(needed -> isSingle(needed.group()) && needs(groups, needed.group()))
+                        .flatMap(needed -> needed.down().stream())
+                        .anyMatch(down -> request.startNanos()
+                                        > down.first() - limits.oneLostRequest().toNanos()
+                                && request.startNanos() < down.last() + TO_FOLLOW.toNanos());
+    }
+
+    /** Whether one of these groups looks up another, itself or through any number of others. */
+    private boolean needs(List<Group> groups, Group needed) {
+        List<Group> all = round.groups().stream().map(GroupRecord::group).toList();
+        return groups.stream()
+                .flatMap(group -> Reach.from(group, all, Group::looksUp).stream())
+                .anyMatch(between -> between.looksUp(needed));
+    }
+
+    /** Whether nothing stands in for the group's only instance. */
+    private boolean isSingle(Group group) {
+        return group.count() == 1
+                && (group.services().isEmpty()
+                        || group.services().stream().anyMatch(service -> round.instances(service.name()) == 1));
+    }
+
+    private void judgeGroup(GroupRecord seen) {
+        Group group = seen.group();
+        boolean judgesOutages = impact.kind() != Kind.OUTAGE;
+        group.services().stream()
+                .map(ServiceBlock::name)
+                .filter(name -> judgesOutages
+                        && traffic.stream()
+                                .noneMatch(some -> some.probe().service().equals(name)))
+                .forEach(name -> judgeByHealth(group, name));
+        if (judgesOutages && group.services().isEmpty() && limits.maxOutage().isPresent()) {
+            Duration down = round.downFor(seen);
+            if (down.compareTo(limits.acceptableOutage()) > 0) {
+                findings.add(Findings.failure(
+                        "outage", group + " was down for " + Phrases.seconds(down) + limits.tooLong(), down));
+            }
+        }
+        if (seen.wasSpared()) {
+            findings.add(
+                    Findings.note("not-hit", "This shows little about " + group + ": none of its instances was hit."));
+        }
+        boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
+        findings.addAll(DataLoss.of(seen.disks()).findings(group, checkPassed));
+        seen.copies().filter(copies -> !copies.longest().isZero()).ifPresent(copies -> noteCopies(group, copies));
+    }
+
+    private void noteCopies(Group group, GroupRecord.Copies copies) {
+        String remedy = impact.has(Trait.UPDATES)
+                ? "An update with a canary does that. If they must not work at the same time, let each take a lock."
+                : "A client that has lost its servers keeps its tasks running. If they must not work at the same time, "
+                        + group.howToStopAfterDisconnect();
+        findings.add(Findings.note(
+                "two-at-once",
+                "%s copies of %s ran at the same time for %s, on %s; its count is %d. %s"
+                        .formatted(
+                                copies.clients().size() == 2
+                                        ? "Two"
+                                        : copies.clients().size(),
+                                group,
+                                Phrases.seconds(copies.longest()),
+                                Phrases.some(new TreeSet<>(copies.clients())),
+                                group.count(),
+                                remedy),
+                copies.longest()));
+    }
+
+    /** A service without requests must have a healthy instance whenever no request may fail. */
+    private void judgeByHealth(Group group, String service) {
+        boolean mayBeDown = impact.kind() == Kind.CRASH
+                || (round.instances(service) == 1 && limits.maxOutage().isPresent());
+        Optional.ofNullable(round.servicesDown().get(service))
+                .map(Span::longest)
+                .filter(time -> !mayBeDown || time.compareTo(limits.acceptableOutage()) > 0)
+                .ifPresent(time -> {
+                    suffered.add(group);
+                    findings.add(Findings.failure(
+                            "outage",
+                            "service " + service + " had no healthy instance for "
+                                    + (time.isZero() ? "a moment" : "at least " + Phrases.seconds(time))
+                                    + (mayBeDown ? limits.tooLong() : ""),
+                            time));
+                });
+    }
+
+    private void judgeAllocations() {
+        List<Allocation> now =
+                job.groups().stream().flatMap(seen -> seen.after().stream()).toList();
+        Set<String> ids = now.stream().map(Allocation::id).collect(Collectors.toSet());
+        List<String> gone = job.groups().stream()
+                .flatMap(seen -> seen.before().stream())
+                .filter(allocation -> !ids.contains(allocation.id()))
+                .map(Phrases::name)
+                .toList();
+        if (impact.kind() == Kind.INDIRECT && !gone.isEmpty() && !Findings.anyFailure(job.findings())) {
+            findings.add(Findings.failure(
+                    "replaced",
+                    "Nomad replaced " + Phrases.some(gone) + ", although the fault did not affect any task"));
+        }
+        now.stream()
+                .filter(any -> groups().noneMatch(Group::isSystem) && !hasFailedMidway(round))
+                .collect(Collectors.groupingBy(Allocation::name, TreeMap::new, Collectors.counting()))
+                .forEach((name, times) -> {
+                    if (times > 1) {
+                        findings.add(
+                                Findings.note(
+                                        "duplicate-name",
+                                        "Nomad gave " + times + " allocations the name " + name
+                                                + ", and so the same NOMAD_ALLOC_INDEX."
+                                                + " That is a bug of Nomad; it matters if instances tell each other apart by it."));
+                    }
+                });
+    }
+
+    private Single single(GroupRecord seen) {
+        boolean cameBack =
+                answer(round.trafficOf(seen.group())) && (job.unhealthy().isEmpty() || seen.hasHealthy());
+        return new Single(
+                seen.group().name(),
+                round.downFor(seen),
+                cameBack,
+                DataLoss.of(seen.disks()).withData());
+    }
+
+    private Optional<Duration> backAfter() {
+        return Optional.of(job.backAfter()).filter(any -> job.unhealthy().isEmpty() && answer(traffic));
+    }
+
+    private static boolean answer(List<Traffic> traffic) {
+        return traffic.stream().allMatch(some -> some.stillFailing().isEmpty());
+    }
+}

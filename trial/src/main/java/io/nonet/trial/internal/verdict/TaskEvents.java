@@ -1,0 +1,105 @@
+package io.nonet.trial.internal.verdict;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What has happened to the tasks of a group since a disturbance began, in the order of time. */
+public final class TaskEvents {
+    private static final Set<String> CANNOT_START =
+            Set.of("Driver Failure", "Setup Failure", "Failed Artifact Download");
+
+    private final Group group;
+    private final List<Happened> events = new ArrayList<>();
+
+    /**
+     * An event of a task.
+     *
+     * @param wasAsked whether Nomad or Nonet had just told the task to end
+     */
+    public record Happened(Allocation allocation, String task, Event event, boolean wasAsked) {
+        public String subject() {
+            return "task " + task + " of " + Phrases.name(allocation);
+        }
+
+        /** Whether the task has run, and so may have written why it ended. */
+        public boolean isExit() {
+            return event.type().equals("Terminated");
+        }
+    }
+
+    /**
+     * Takes the events that are new.
+     *
+     * @param before the allocations when the disturbance began
+     * @param now the group's allocations since then, with their latest events
+     */
+    public TaskEvents(Group group, List<Allocation> before, List<Allocation> now) {
+        this.group = group;
+        Set<Event> old = before.stream()
+                .flatMap(allocation -> allocation.taskStates().values().stream())
+                .flatMap(state -> state.events().stream())
+                .collect(Collectors.toSet());
+        for (Allocation allocation : now) {
+            new TreeMap<>(allocation.taskStates()).forEach((task, state) -> {
+                boolean wasAsked = false;
+                for (Event event : state.events()) {
+                    if (!old.contains(event)) {
+                        events.add(new Happened(allocation, task, event, wasAsked));
+                    }
+                    wasAsked = asksToEnd(event) || (wasAsked && !event.type().equals("Started"));
+                }
+            });
+        }
+        events.sort(Comparator.comparing(one -> requireNonNullElse(one.event().time(), Instant.EPOCH)));
+    }
+
+    private static boolean asksToEnd(Event event) {
+        return Set.of("Killing", "Restart Signaled", "Leader Task Dead", "Sibling Task Failed", "Main Tasks Dead")
+                        .contains(event.type())
+                || (event.type().equals("Signaling") && event.details().containsValue("SIGKILL"));
+    }
+
+    /** The restarts whose message has these words. */
+    public List<Happened> restarts(String reason) {
+        return events.stream()
+                .filter(one -> one.event().type().equals("Restart Signaled")
+                        && one.event().displayMessage().contains(reason))
+                .toList();
+    }
+
+    /** The first task that ended by itself, or could not start. */
+    public Optional<Happened> firstEnd() {
+        return events.stream()
+                .filter(one -> CANNOT_START.contains(one.event().type())
+                        || one.event().displayMessage().startsWith("Template failed")
+                        || (one.isExit() && !one.wasAsked() && !isDone(one)))
+                .findFirst();
+    }
+
+    /** The first task that Nomad did not restart. */
+    public Optional<Happened> firstNotRestarted() {
+        return events.stream()
+                .filter(one -> one.event().type().equals("Not Restarting") && !isDone(one))
+                .findFirst();
+    }
+
+    /** Whether the task is one that should end, or was on a client that Nomad has given up. */
+    private boolean isDone(Happened one) {
+        boolean endsByItself = !group.lastingTasks().contains(one.task());
+        return (endsByItself
+                        && one.event().details().getOrDefault("exit_code", "0").equals("0"))
+                || one.allocation().desiredDescription().contains("node is down");
+    }
+}

@@ -1,0 +1,219 @@
+package io.nonet.trial.internal.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.TestingGroups;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JobAdviceTest {
+    private static final String NOMAD = "1.10.5";
+    private static final String CHECKED = "'Services':[{'Name':'web','Checks':[{'Type':'http'}]}]";
+    private static final Symptoms NO_FAILURES =
+            new Symptoms(impact(Disturbance.DRAINED_CLIENT), 0, false, true, 2, false, Optional.empty(), true);
+
+    /** Symptoms, extra JSON of the group, and the expected advice. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     |                                               | shutdown_delay
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1                             |
+            DRAINED_CLIENT    | 0 | false | true  | 2 | false | web |                                               |
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false | web | 'ShutdownDelay':1                             | kill_timeout
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Migrate':{'MaxParallel':2} | migrate
+            DRAINED_CLIENT    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1                             | count
+            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1                             | spread
+            DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1,'Spreads':[{}]              |
+            ROLLING_UPDATE    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1                             | update
+            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1                             |
+            ROLLING_UPDATE    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Update':{'MaxParallel':2}  | update
+            KILLED_TASK       | 9 | true  | true  | 1 | true  |     |                                               | count
+            KILLED_TASK       | 9 | false | false | 2 | false |     | 'ReschedulePolicy':{'Unlimited':false}        | reschedule
+            KILLED_TASK       | 9 | false | false | 2 | false |     |                                               |
+            LOST_NOMAD_LEADER | 9 | true  | true  | 1 | true  |     |                                               |
+            """)
+    void advisesWhatWouldHaveHelped(
+            Disturbance disturbance,
+            int failed,
+            boolean silent,
+            boolean recovered,
+            int instances,
+            boolean onOneClient,
+            String killed,
+            String group,
+            String stanzas) {
+        Symptoms symptoms = new Symptoms(
+                impact(disturbance),
+                failed,
+                silent,
+                recovered,
+                instances,
+                onOneClient,
+                Optional.ofNullable(killed),
+                true);
+        String json = group == null ? CHECKED : CHECKED + "," + group;
+        assertThat(of(symptoms, job(json), NOMAD).stream().map(Advice::stanza).toList())
+                .isEqualTo(stanzas == null ? List.of() : List.of(stanzas));
+    }
+
+    @Test
+    void advisesShutdownDelayToASurvivor() {
+        assertThat(JobAdvice.forSurvivor(impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
+                .extracting(Advice::stanza)
+                .containsExactly("shutdown_delay");
+        assertThat(JobAdvice.forSurvivor(
+                        impact(Disturbance.DRAINED_CLIENT),
+                        TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD)))
+                .isEmpty();
+        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
+                .isEmpty();
+    }
+
+    @Test
+    void showsTheLinesInTheirBlocks() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.of("web"), true);
+        assertThat(of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD))
+                .singleElement()
+                .extracting(Advice::lines)
+                .isEqualTo("""
+                        group "g" {
+                          task "web" {
+                            kill_timeout = "30s"
+                          }
+                        }""");
+    }
+
+    @Test
+    void namesTheServiceWithoutACheck() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.ROLLING_UPDATE), 1, false, true, 2, false, Optional.empty(), true);
+        assertThat(of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop'}]"), NOMAD))
+                .singleElement()
+                .satisfies(advice -> assertThat(advice.lines()).contains("name = \"shop\"", "check {"));
+        assertThat(of(NO_FAILURES, job("'Services':[{'Name':'shop'}]"), NOMAD)).isEmpty();
+    }
+
+    @Test
+    void advisesASecondInstanceOnlyForAGroupOfOne() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.KILLED_TASK), 9, true, true, 1, false, Optional.empty(), true);
+
+        assertThat(of(symptoms, job("'Count':1"), NOMAD))
+                .extracting(Advice::stanza)
+                .containsExactly("count");
+        assertThat(of(symptoms, job("'Count':3"), NOMAD)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILLED_TASK", "DRAINED_CLIENT", "ROLLING_UPDATE"})
+    void advisesNoTwinWhereOneWouldDoHarm(Disturbance disturbance) {
+        Symptoms symptoms = new Symptoms(impact(disturbance), 9, true, true, 1, true, Optional.empty(), false);
+
+        assertThat(of(symptoms, job("'ShutdownDelay':1," + CHECKED), NOMAD)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'EphemeralDisk':{'Migrate':true}                                | true
+            'Volumes':{'a':{'Type':'host'}}                                 | true
+            'StopAfterClientDisconnect':1                                   | true
+            'Disconnect':{'Replace':false}                                  | true
+            'Disconnect':{'StopOnClientAfter':1}                            | true
+            'Disconnect':{'LostAfter':1,'Replace':null}                     | false
+            'Tasks':[{'Config':{'volumes':['/srv/db:/data']}}]              | true
+            'Tasks':[{'Config':{'mount':[{'source':'db'}]}}]                | true
+            'Volumes':{'a':{'ReadOnly':true}}                               | false
+            'Tasks':[{'Config':{'volumes':['local/a:/etc/a','/ssl:/s:ro']}}] | false
+            """)
+    void seesInTheFileThatAGroupKeepsDataOrWorksAlone(String fields, boolean does) {
+        assertThat(JobAdvice.keepsDataOrWorksAlone(TestingGroups.group(fields).block()))
+                .isEqualTo(does);
+    }
+
+    @Test
+    void readsTheJobsRescheduleBlockIfTheGroupHasNone() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.KILLED_TASK), 9, false, false, 2, false, Optional.empty(), true);
+        JobSpec limited =
+                job(CHECKED).with(json -> json.withObject("/Reschedule").put("Unlimited", false));
+
+        assertThat(of(symptoms, limited, NOMAD)).extracting(Advice::stanza).containsExactly("reschedule");
+    }
+
+    @Test
+    void advisesASystemJobToUpdateOneClientAtATimeAndNoCanary() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.ROLLING_UPDATE), 9, true, true, 3, false, Optional.empty(), true);
+        JobSpec system =
+                job("'ShutdownDelay':1,'Update':{'MaxParallel':3}," + CHECKED).with(json -> json.put("Type", "system"));
+
+        assertThat(of(symptoms, system, NOMAD)).singleElement().satisfies(advice -> assertThat(advice.lines())
+                .startsWith("job \"j\" {\n  update {")
+                .doesNotContain("canary"));
+        assertThat(of(symptoms, system.with(json -> json.withObject("/Update").put("MaxParallel", 1)), NOMAD))
+                .isEmpty();
+    }
+
+    @Test
+    void advisesChecksAndNoStaggerOnceSystemJobsHaveDeployments() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.ROLLING_UPDATE), 9, true, true, 3, false, Optional.empty(), true);
+        JobSpec oneByOne = job("'ShutdownDelay':1," + CHECKED).with(json -> json.put("Type", "system"));
+        JobSpec allAtOnce =
+                oneByOne.with(json -> json.withObject("/TaskGroups/0/Update").put("MaxParallel", 3));
+
+        assertThat(of(symptoms, allAtOnce, "1.10.5"))
+                .singleElement()
+                .extracting(Advice::lines)
+                .asString()
+                .contains("stagger");
+        assertThat(of(symptoms, allAtOnce, "1.11.0"))
+                .singleElement()
+                .extracting(Advice::lines)
+                .asString()
+                .contains("group \"g\"", "health_check")
+                .doesNotContain("stagger", "canary");
+        assertThat(of(symptoms, oneByOne, "1.11.0")).as("the default block").isEmpty();
+    }
+
+    @Test
+    void advisesNoDelayAndNoHttpCheckForAnOutageWithoutRequests() {
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 1, true, Optional.empty(), true);
+
+        assertThat(JobAdvice.forOutage(symptoms, TestingGroups.of(job("'Services':[{'Name':'db'}]"), 1, NOMAD)))
+                .extracting(Advice::stanza)
+                .containsExactly("count");
+    }
+
+    private static Impact impact(Disturbance disturbance) {
+        return Disturber.of(disturbance).impact();
+    }
+
+    private static List<Advice> of(Symptoms symptoms, JobSpec job, String nomad) {
+        return JobAdvice.of(symptoms, TestingGroups.of(job, symptoms.instances(), nomad));
+    }
+
+    private static JobSpec job(String group) {
+        String json =
+                "{'ID':'j','TaskGroups':[{'Name':'g','Tasks':[{'Name':'web','KillTimeout':null}]," + group + "}]}";
+        try {
+            return new JobSpec((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(json, e);
+        }
+    }
+}

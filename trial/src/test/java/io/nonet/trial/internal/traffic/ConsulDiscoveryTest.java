@@ -1,0 +1,57 @@
+package io.nonet.trial.internal.traffic;
+
+import static io.nonet.client.consul.CheckStatus.CRITICAL;
+import static io.nonet.client.consul.CheckStatus.PASSING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.client.consul.CatalogNode;
+import io.nonet.client.consul.CheckStatus;
+import io.nonet.client.consul.HealthCheck;
+import io.nonet.client.consul.ServiceInstance;
+import io.nonet.jobs.testing.TestingCluster;
+import io.nonet.scenarios.workload.Polling;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConsulDiscoveryTest {
+    private static final String SERVICES = "/v1/agent/services";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aNodeThatIsNotDisturbedCountsAsAlive() {
+        try (TestingCluster agents = new TestingCluster(folder)) {
+            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), node -> false);
+
+            assertThat(health).accepts(instance(CRITICAL, PASSING)).rejects(instance(PASSING, CRITICAL));
+        }
+    }
+
+    @Test
+    void anInstanceOnANodeThatHasReturnedCountsOnlyWhileItsAgentHasIt() {
+        try (TestingCluster agents = new TestingCluster(folder)) {
+            Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), node -> true);
+            assertThat(health).accepts(instance(PASSING, PASSING)).rejects(instance(CRITICAL, PASSING));
+
+            agents.answers(SERVICES, "{\"web-1\": {}}");
+            Polling.await("the agent's answer", Polling.SOON).until(() -> health.test(instance(PASSING, PASSING)));
+
+            agents.answers(SERVICES, "{}");
+            assertThat(health).rejects(instance(PASSING, PASSING));
+        }
+    }
+
+    private static ServiceInstance instance(CheckStatus node, CheckStatus service) {
+        return new ServiceInstance(
+                new CatalogNode("1", "nomad-client-0", "127.0.0.1", "dc1", Map.of()),
+                new ServiceInstance.Service("web-1", "web", "", 80, List.of(), Map.of()),
+                List.of(
+                        new HealthCheck("nomad-client-0", "serfHealth", "", node, "", "", ""),
+                        new HealthCheck("nomad-client-0", "c", "", service, "", "web-1", "")));
+    }
+}

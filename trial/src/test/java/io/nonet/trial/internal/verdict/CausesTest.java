@@ -1,0 +1,68 @@
+package io.nonet.trial.internal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.testing.TestingJob;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.TestingGroups;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CausesTest {
+    private static final Group GROUP = TestingGroups.group("""
+            'Tasks':[{'Name':'main','Templates':[{'DestPath':'local/fixed','EmbeddedTmpl':'{{ env `A` }}'},
+            {'DestPath':'local/backends','EmbeddedTmpl':'{{ service `api` }}','ChangeMode':'restart'}]}]""");
+
+    /** The events of a task as {@code TYPE=MESSAGE}, and its output. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Restart Signaled=Template with change_mode restart re-rendered;Terminated=0 | | template-restart
+            Restart Signaled=healthcheck: check "up" unhealthy;Terminated=0             | | check-restart
+            Terminated=Exit Code: 1                       | bind: Address already in use  | port-taken
+            Driver Failure=port is already allocated                                    | | port-taken
+            Signaling=Template re-rendered;Terminated=Signal: 1                         | | task-ended
+            Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
+            Signaling=SIGKILL;Terminated=Signal: 9               | | ''
+            Killing=Sent interrupt;Terminated=Exit Code: 1                              | | ''
+            """)
+    void namesWhatHappenedToATask(String events, String output, String id) {
+        Causes causes = new Causes(
+                GROUP,
+                new TaskEvents(GROUP, List.of(), List.of(allocation(events))),
+                Stream.ofNullable(output).toList());
+
+        assertThat(causes.findings.stream().map(Finding::id).collect(Collectors.joining()))
+                .isEqualTo(id);
+    }
+
+    @Test
+    void advisesASignalOnlyForTheTemplateThatCanChange() {
+        List<Allocation> now = List.of(allocation("Restart Signaled=Template with change_mode restart re-rendered"));
+
+        assertThat(new Causes(GROUP, new TaskEvents(GROUP, List.of(), now), List.of()).advice)
+                .singleElement()
+                .satisfies(
+                        advice -> assertThat(advice.lines()).contains("local/backends", "change_mode   = \"signal\""));
+        assertThat(new Causes(GROUP, new TaskEvents(GROUP, now, now), List.of()).findings)
+                .as("it happened before the disturbance")
+                .isEmpty();
+    }
+
+    private static Allocation allocation(String events) {
+        List<Event> all = Stream.of(events.split(";", -1))
+                .map(event -> event.split("=", 2))
+                .map(parts -> new Event(parts[0], null, parts[1], Map.of("signal", parts[1])))
+                .toList();
+        return TestingJob.allocation(
+                "a", "g", "client", "running", Map.of("main", new TaskState("running", false, 0, null, null, all)));
+    }
+}
