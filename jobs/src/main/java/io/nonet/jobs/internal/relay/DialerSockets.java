@@ -6,10 +6,10 @@ import java.time.Duration;
 import javax.net.SocketFactory;
 
 /** The sockets of a dialer for OkHttp, which asks only for those that are not connected yet. */
-public final class DialerSockets extends SocketFactory {
+final class DialerSockets extends SocketFactory {
     private final Dialer dialer;
 
-    public DialerSockets(Dialer dialer) {
+    DialerSockets(Dialer dialer) {
         this.dialer = dialer;
     }
 

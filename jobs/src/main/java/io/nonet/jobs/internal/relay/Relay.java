@@ -213,7 +213,7 @@ public final class Relay implements Dialer, AutoCloseable {
         public static final String WORDS = "Nonet's relay into the cluster did not answer";
         private static final long serialVersionUID = 1L;
 
-        public FailedException(@Nullable Throwable cause) {
+        FailedException(@Nullable Throwable cause) {
             super(WORDS, cause);
         }
     }

@@ -8,12 +8,12 @@ import java.util.List;
  *
  * @param name for messages
  */
-public record Away(String name, List<NodeSpec> clients) {
-    public static Away of(NodeSpec client) {
+record Away(String name, List<NodeSpec> clients) {
+    static Away of(NodeSpec client) {
         return new Away(client.name(), List.of(client));
     }
 
-    public boolean has(String node) {
+    boolean has(String node) {
         return clients.stream().anyMatch(client -> client.name().equals(node));
     }
 }

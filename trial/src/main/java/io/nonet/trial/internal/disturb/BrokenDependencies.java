@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * @param how such as {@link BrokenDependency#cut}
  */
-public record BrokenDependencies(Consumer<Stage> how) implements Disturber {
+record BrokenDependencies(Consumer<Stage> how) implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.OUTAGE);

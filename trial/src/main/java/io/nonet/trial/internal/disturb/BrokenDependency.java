@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 
 /** Slows or cuts the calls of one group to one service, which Consul goes on listing, and judges that group and its callers. */
-public final class BrokenDependency {
+final class BrokenDependency {
     private static final String ID = "dependency";
 
     /** In each direction: the most that Toxiproxy's effect allows. */
@@ -39,14 +39,14 @@ public final class BrokenDependency {
     }
 
     /** An answer takes a third longer than Nonet's clients wait. */
-    public static void slow(Stage stage) {
+    static void slow(Stage stage) {
         Duration delay = Collections.min(List.of(
                 LONGEST_DELAY,
                 Duration.ofMillis(Math.max(100, stage.limits.requestTimeout().toMillis() * 2 / 3))));
         each(stage, new Effect.Latency(delay, Duration.ZERO), "slower by " + Phrases.seconds(delay.multipliedBy(2)));
     }
 
-    public static void cut(Stage stage) {
+    static void cut(Stage stage) {
         each(stage, new Effect.Drop(), "cut off");
     }
 

@@ -35,7 +35,7 @@ public final class Caller {
             hasFailed |= !isGood;
         }
 
-        public boolean hasFailed() {
+        boolean hasFailed() {
             return hasFailed;
         }
 
@@ -45,7 +45,7 @@ public final class Caller {
         }
     }
 
-    public Caller(Stage stage, Group group) {
+    Caller(Stage stage, Group group) {
         this.stage = stage;
         this.group = group;
         this.job = stage.jobs.of(group);
@@ -59,7 +59,7 @@ public final class Caller {
     }
 
     /** The time that a {@code check_restart} of the group takes to act. */
-    public Duration toRestart() {
+    Duration toRestart() {
         return group.services().stream()
                 .flatMap(service -> service.checks().stream())
                 .flatMap(
@@ -72,7 +72,7 @@ public final class Caller {
     }
 
     /** Whether it answered during the last fault, and whether it has restarted. */
-    public Conduct conduct() {
+    Conduct conduct() {
         Conduct conduct = new Conduct();
         List<Answered> during = during();
         if (!during.isEmpty()) {
@@ -96,12 +96,12 @@ public final class Caller {
     }
 
     /** Whether one of these took so long. */
-    public boolean waited(Duration time) {
+    boolean waited(Duration time) {
         return during().stream().anyMatch(request -> request.latency().compareTo(time) >= 0);
     }
 
     /** What to change; empty if it answered all of them. */
-    public Optional<Finding> whyUnanswered(String service) {
+    Optional<Finding> whyUnanswered(String service) {
         List<Answered> unanswered =
                 during().stream().filter(request -> !isAnswered(request)).toList();
         boolean wasUnlisted = unanswered.stream()

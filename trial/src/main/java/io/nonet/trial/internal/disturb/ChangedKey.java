@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Changes a Consul key or Nomad variable of each template: one, since each further one is more likely to break the application. */
-public final class ChangedKey implements Disturber {
+final class ChangedKey implements Disturber {
     /** Nonet cannot tell which of the keys that fit a computed path an instance reads, so it changes all, up to this number. */
     private static final int MOST_COMPUTED = 20;
 

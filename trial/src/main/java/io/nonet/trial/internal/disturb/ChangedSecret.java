@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Changes a value in each secret that templates read. */
-public final class ChangedSecret implements Disturber {
+final class ChangedSecret implements Disturber {
     private static final Pattern LOOKS_SECRET = Pattern.compile("(?i)pass|pw|secret|token|key");
 
     @Override

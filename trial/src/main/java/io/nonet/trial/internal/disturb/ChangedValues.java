@@ -18,24 +18,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Changes what templates read, and waits until their tasks are told. The old values return after the verdict. */
-public final class ChangedValues {
+final class ChangedValues {
 
     private final Stage stage;
-    public final List<Group> groups;
-    public final List<LiveTemplate> templates;
+    final List<Group> groups;
+    final List<LiveTemplate> templates;
 
     /** The templates that use a changed value, each with when it was rendered before. */
     private final Map<LiveTemplate, String> affected = new HashMap<>();
 
     /** Aims at these groups. */
-    public ChangedValues(Stage stage, Predicate<Group> which) {
+    ChangedValues(Stage stage, Predicate<Group> which) {
         this.stage = stage;
         this.groups = stage.victims.aimAt(which);
         this.templates = LiveTemplate.in(stage, groups);
     }
 
     /** Whether a value that it reads was changed. */
-    public boolean affects(LiveTemplate template) {
+    boolean affects(LiveTemplate template) {
         return affected.containsKey(template);
     }
 
@@ -44,7 +44,7 @@ public final class ChangedValues {
      *
      * @param users the templates that read it
      */
-    public void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
+    void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
         Timeline timeline = stage.cluster.timeline();
         String value = other(old);
         if (!timeline.redaction().apply(old).equals(old)) {
@@ -62,7 +62,7 @@ public final class ChangedValues {
     }
 
     /** A value of the same form. One that has a structure, such as a certificate or JSON, only gets white space. */
-    public static String other(String value) {
+    static String other(String value) {
         if (value.matches("true|false")) {
             return String.valueOf(value.equals("false"));
         }
@@ -82,7 +82,7 @@ public final class ChangedValues {
     }
 
     /** Waits until the tasks have the new values. */
-    public void await() {
+    void await() {
         Set<LiveTemplate> reached = new HashSet<>();
         Duration limit = affected.keySet().stream()
                 .map(one -> one.block().longestDelay())

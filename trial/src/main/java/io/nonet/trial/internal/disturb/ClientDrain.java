@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Drains a client without a deadline, which would hide that the drain is stuck. */
-public final class ClientDrain {
+final class ClientDrain {
     /** Default of {@code migrate}: {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.6.3. */
     private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
     /** For {@code shutdown_delay}, {@code kill_timeout} and status updates. */
@@ -40,7 +40,7 @@ public final class ClientDrain {
     private long lastProgress;
 
     /** Picks a client that runs some of these groups. */
-    public ClientDrain(Stage stage, Predicate<Group> which) {
+    ClientDrain(Stage stage, Predicate<Group> which) {
         this.stage = stage;
         this.client = stage.victims.pickClient(which);
         this.nodes = stage.cluster.nomad().nodes();
@@ -62,7 +62,7 @@ public final class ClientDrain {
     }
 
     /** @param circumstances runs the beginning of the drain, such as under a fault */
-    public void drain(Consumer<Runnable> circumstances) {
+    void drain(Consumer<Runnable> circumstances) {
         try {
             circumstances.accept(this::begin);
             if (awaitEnd()) {

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Steps that the disturbances of a client share. */
-public final class ClientFaults {
+final class ClientFaults {
     /** How long a client stays out of reach after its tasks were replaced, so that old and new ones run side by side. */
     private static final Duration SIDE_BY_SIDE = Duration.ofSeconds(5);
 
     private ClientFaults() {}
 
     /** Injects a fault on the client that runs most of the jobs, and keeps it until they run elsewhere. */
-    public static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
+    static void untilReplaced(Stage stage, Function<NodeSpec, Fault> fault, Consumer<Away> onceReplaced) {
         NodeSpec client = stage.victims.pickClient(any -> true);
         Fault chosen = fault.apply(client);
         if (stage.victims.runsNeededVault(client.name()) && !(chosen instanceof ProcessFault)) {
@@ -39,13 +39,13 @@ public final class ClientFaults {
     }
 
     /** A leader that has never heard from a client waits minutes for it. */
-    public static void awaitHeartbeats(Stage stage, Away away) {
+    static void awaitHeartbeats(Stage stage, Away away) {
         stage.story.await("wait for a heartbeat of " + away.name(), Polling.SOON.multipliedBy(2), () -> new Heartbeats(
                         stage.cluster, stage.story)
                 .await(away.clients()));
     }
 
-    public static void awaitReplaced(Stage stage, Away away) {
+    static void awaitReplaced(Stage stage, Away away) {
         stage.waits.forCluster(
                 "Nomad gives up " + away.name(),
                 Waits.RECOVERY,
@@ -55,11 +55,11 @@ public final class ClientFaults {
         stage.comeback.awaitElsewhere(away, TrialJob::notReplaced);
     }
 
-    public static void sideBySide(Stage stage) {
+    static void sideBySide(Stage stage) {
         stage.waits.hold("old and new instances had " + SIDE_BY_SIDE.toSeconds() + " s side by side", SIDE_BY_SIDE);
     }
 
-    public static Partition links(Stage stage, NodeSpec client) {
+    static Partition links(Stage stage, NodeSpec client) {
         return Partition.isolate(stage.cluster.topology(), client.name());
     }
 }

@@ -28,7 +28,7 @@ public final class Comeback {
     private final long begin;
 
     /** @param begin of the disturbance, on the timeline */
-    public Comeback(Setup setup, RoundNotes notes, long begin) {
+    Comeback(Setup setup, RoundNotes notes, long begin) {
         this.setup = setup;
         this.jobs = setup.jobs();
         this.limits = setup.limits();
@@ -50,7 +50,7 @@ public final class Comeback {
      *
      * @param excused the groups of a job that Nomad does not move
      */
-    public void awaitElsewhere(Away away, Function<TrialJob, Map<Group, String>> excused) {
+    void awaitElsewhere(Away away, Function<TrialJob, Map<Group, String>> excused) {
         // A system job runs once on each client.
         List<TrialJob> moving = jobs.all.stream().filter(job -> !job.isSystem()).toList();
         Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
@@ -86,7 +86,7 @@ public final class Comeback {
      * Waits until requests succeed while a client is still away: its return may hide that they would not. Does nothing if a group cannot
      * run without it.
      */
-    public void awaitRequestsWithout(Away away) {
+    void awaitRequestsWithout(Away away) {
         Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
         if (!notes.hasFailure() && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
             awaitRequests("requests succeed without " + away.name(), true);

@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Cuts a client and its tasks off from everything until the jobs run elsewhere. */
-public final class CutOffClient implements Disturber {
+final class CutOffClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

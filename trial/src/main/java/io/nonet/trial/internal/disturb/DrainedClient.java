@@ -7,7 +7,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Drains a client, as an operator does. */
-public final class DrainedClient implements Disturber {
+final class DrainedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

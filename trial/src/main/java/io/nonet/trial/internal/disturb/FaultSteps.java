@@ -33,7 +33,7 @@ public final class FaultSteps {
     private long heldUntil;
     private long healedAt;
 
-    public FaultSteps(Setup setup, CheckRuns check, RoundNotes notes) {
+    FaultSteps(Setup setup, CheckRuns check, RoundNotes notes) {
         this.setup = setup;
         this.cluster = setup.cluster();
         this.story = new Story(cluster.timeline());
@@ -43,7 +43,7 @@ public final class FaultSteps {
     }
 
     /** Injects a fault that affects tasks, runs an action once it takes effect, holds it, heals it, and waits for the cluster. */
-    public void withFault(Fault fault, Runnable meanwhile) {
+    void withFault(Fault fault, Runnable meanwhile) {
         during(fault, meanwhile);
         awaitCluster();
     }
@@ -61,7 +61,7 @@ public final class FaultSteps {
      * The same for a fault of the cluster's own agents. The user's check runs only after the cluster has coped with it and before it is
      * healed, since a check may need the cluster.
      */
-    public void withClusterFault(Fault fault, Runnable untilCoped) {
+    void withClusterFault(Fault fault, Runnable untilCoped) {
         inject(fault, proof -> {
             untilCoped.run();
             notes.tookEffect(proof);
@@ -73,7 +73,7 @@ public final class FaultSteps {
     }
 
     /** Injects faults in their order, and heals them together, since their targets need each other to start. The action holds them. */
-    public void withFaults(List<Fault> faults, String what, Runnable meanwhile) {
+    void withFaults(List<Fault> faults, String what, Runnable meanwhile) {
         List<Injection> injections = new ArrayList<>();
         try {
             injectedAt = cluster.timeline().nanos();
@@ -118,7 +118,7 @@ public final class FaultSteps {
     }
 
     /** Call it when a client has gone down, returned or become eligible. */
-    public void evaluateSkippedJobs() {
+    void evaluateSkippedJobs() {
         new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
     }
 
@@ -136,12 +136,12 @@ public final class FaultSteps {
     }
 
     /** The same for its proof. */
-    public long provedAt() {
+    long provedAt() {
         return provedAt;
     }
 
     /** When the healing of the last fault began. */
-    public long heldUntil() {
+    long heldUntil() {
         return heldUntil;
     }
 
@@ -151,14 +151,14 @@ public final class FaultSteps {
     }
 
     /** Why the user's check failed under the last fault, for each run that did. */
-    public List<String> checkErrors() {
+    List<String> checkErrors() {
         return check.between(provedAt, heldUntil).stream()
                 .flatMap(run -> run.error().stream())
                 .toList();
     }
 
     /** A fault that cuts a client's power, without taking Nonet's own clients with it. */
-    public Fault powerCut(NodeSpec client) {
+    Fault powerCut(NodeSpec client) {
         return new MachineFault(leave(client).name());
     }
 
@@ -169,7 +169,7 @@ public final class FaultSteps {
     }
 
     /** Call it after all nodes were off. */
-    public void restartRelay() {
+    void restartRelay() {
         setup.clients().restartRelay();
     }
 }

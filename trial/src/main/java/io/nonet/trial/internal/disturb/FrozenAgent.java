@@ -9,7 +9,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Freezes a client's Nomad agent until the jobs run elsewhere. */
-public final class FrozenAgent implements Disturber {
+final class FrozenAgent implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

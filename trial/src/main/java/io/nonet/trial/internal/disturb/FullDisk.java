@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.Optional;
 
 /** Fills the disk under the database of Consul's leader. */
-public final class FullDisk implements Disturber {
+final class FullDisk implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);

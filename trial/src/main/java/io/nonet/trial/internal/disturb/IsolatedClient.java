@@ -8,7 +8,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
-public final class IsolatedClient implements Disturber {
+final class IsolatedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

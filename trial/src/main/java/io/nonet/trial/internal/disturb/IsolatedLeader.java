@@ -11,7 +11,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.Optional;
 
 /** Cuts the leader of Consul or Nomad off from all other nodes until there is another. */
-public record IsolatedLeader(Agent agent) implements Disturber {
+record IsolatedLeader(Agent agent) implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Submits a new version of a job that differs only in its {@code meta}, and waits until Nomad has rolled it out. */
-public final class JobUpdate {
+final class JobUpdate {
     private final Stage stage;
     private final TrialJob job;
     private final long version;
 
     /** Submits the new version. */
-    public JobUpdate(Stage stage, TrialJob job) {
+    JobUpdate(Stage stage, TrialJob job) {
         this.stage = stage;
         this.job = job;
         String moment = Long.toString(stage.cluster.timeline().nanos());
@@ -31,7 +31,7 @@ public final class JobUpdate {
     }
 
     /** @param mayBeGivenUp whether its first instances could not start, so that Nomad is right to end it */
-    public void await(boolean mayBeGivenUp) {
+    void await(boolean mayBeGivenUp) {
         stage.notes.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
         Duration each = Waits.RECOVERY
                 .plus(new JobTimes(job.spec()).minHealthyTime())

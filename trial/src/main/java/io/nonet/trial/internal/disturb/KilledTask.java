@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Sends SIGKILL to each lasting task of each group, in one of its instances. */
-public final class KilledTask implements Disturber {
+final class KilledTask implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.KILLS_TASK);

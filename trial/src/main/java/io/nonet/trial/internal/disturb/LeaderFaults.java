@@ -15,14 +15,14 @@ import io.nonet.trial.internal.jobs.Waits;
 import java.util.List;
 
 /** Steps that the disturbances of a leader share. */
-public final class LeaderFaults {
+final class LeaderFaults {
     private LeaderFaults() {}
 
     /**
      * Makes another server lead Nomad if this client does. A new leader waits five minutes for a client that it has not heard from, which
      * says nothing about a job.
      */
-    public static void moveNomadsLeaderFrom(Stage stage, NodeSpec client) {
+    static void moveNomadsLeaderFrom(Stage stage, NodeSpec client) {
         AgentSystem nomad = stage.cluster.nomadSystem();
         if (!client.is(Role.NOMAD_SERVER)) {
             return;
@@ -51,11 +51,11 @@ public final class LeaderFaults {
                 .recover(Polling.READY_AGAIN));
     }
 
-    public static AgentSystem system(Stage stage, Agent agent) {
+    static AgentSystem system(Stage stage, Agent agent) {
         return agent == Agent.CONSUL ? stage.cluster.consulSystem() : stage.cluster.nomadSystem();
     }
 
-    public static void untilNewLeader(Stage stage, AgentSystem system, NodeSpec leader, Fault fault) {
+    static void untilNewLeader(Stage stage, AgentSystem system, NodeSpec leader, Fault fault) {
         List<NodeSpec> others = system.servers().stream()
                 .filter(server -> !server.equals(leader))
                 .toList();
@@ -67,7 +67,7 @@ public final class LeaderFaults {
                                 .equals(leader))));
     }
 
-    public static NodeSpec leader(Stage stage, AgentSystem system) {
+    static NodeSpec leader(Stage stage, AgentSystem system) {
         return stage.victims.disturbs(agreedLeader(stage, system));
     }
 

@@ -51,19 +51,19 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
         return job.running.cluster().machine(task.allocation().nodeName());
     }
 
-    public boolean hasNewEvent(String words) {
+    boolean hasNewEvent(String words) {
         return task.reload().state().events().stream()
                 .anyMatch(event -> !task.state().events().contains(event)
                         && event.displayMessage().contains(words));
     }
 
     /** Nomad does not watch the templates of a task if none of them has to tell it of a change. */
-    public boolean isWatched() {
+    boolean isWatched() {
         return owner.templates().stream().anyMatch(TemplateBlock::tellsItsTask);
     }
 
     /** When its file was written. */
-    public String rendered() {
+    String rendered() {
         String name = block.destination().replaceFirst(".*/", "").replaceAll("\\$\\{[^}]*}", "*");
         String folder = "/var/lib/nomad/alloc/" + task.allocation().id() + "/";
         return client().exec(

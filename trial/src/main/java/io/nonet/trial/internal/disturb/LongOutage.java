@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Waits out an outage of Consul or Vault that is longer than templates retry. Needs {@link ShortTimers}. */
-public final class LongOutage {
+final class LongOutage {
 
     private LongOutage() {}
 
     /** @param system {@code Consul} or {@code Vault} */
-    public static void await(Stage stage, List<LiveTemplate> templates, String system, Duration limit, String note) {
+    static void await(Stage stage, List<LiveTemplate> templates, String system, Duration limit, String note) {
         Predicate<LiveTemplate> gaveUp = one -> one.hasNewEvent("Template failed");
         // One task that fails ends the others of its allocation.
         stage.waits.until(

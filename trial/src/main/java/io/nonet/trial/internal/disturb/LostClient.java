@@ -7,7 +7,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Cuts the power of a client until the jobs run elsewhere. */
-public final class LostClient implements Disturber {
+final class LostClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

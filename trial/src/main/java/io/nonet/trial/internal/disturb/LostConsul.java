@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Kills Consul for longer than templates retry: all agents, the servers first, so that Nonet's clients keep the instances that they know. */
-public final class LostConsul implements Disturber {
+final class LostConsul implements Disturber {
     /** 13 attempts take 4 s. The rest is for tasks that ask Consul themselves. */
     private static final Duration FOR_CONSUL = Duration.ofSeconds(15);
 

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Kills a client's Consul agent until Consul has noticed it. */
-public final class LostConsulAgent implements Disturber {
+final class LostConsulAgent implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT, Trait.HITS_CLIENT);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Cuts the power of all clients in a datacenter until the jobs run elsewhere. The servers stay. */
-public final class LostDatacenter implements Disturber {
+final class LostDatacenter implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_DATACENTER);

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.Optional;
 
 /** Loses some of the UDP datagrams between a client and all other nodes. */
-public final class LostDatagrams implements Disturber {
+final class LostDatagrams implements Disturber {
     private static final int LOSS_PERCENT = 30;
 
     @Override

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.Optional;
 
 /** Kills the leader of Consul or Nomad until there is another. */
-public record LostLeader(Agent agent) implements Disturber {
+record LostLeader(Agent agent) implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);

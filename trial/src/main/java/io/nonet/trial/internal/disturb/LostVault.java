@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Kills Vault for longer than templates try to read their secrets again. */
-public final class LostVault implements Disturber {
+final class LostVault implements Disturber {
     /** A lease, and 13 attempts, in each of which Vault's client library tries three times within 4.5 s; and a margin. */
     private static final Duration FOR_VAULT = Duration.ofSeconds(80);
 

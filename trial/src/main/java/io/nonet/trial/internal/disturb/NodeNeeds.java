@@ -6,26 +6,26 @@ import io.nonet.topology.Topology;
 import java.util.Optional;
 
 /** What disturbances need of a topology. Each method says what it lacks; empty if nothing. */
-public final class NodeNeeds {
+final class NodeNeeds {
     private NodeNeeds() {}
 
-    public static Optional<String> consul(Topology topology) {
+    static Optional<String> consul(Topology topology) {
         return topology.hasConsul() ? Optional.empty() : Optional.of("Consul");
     }
 
     /** A client to move to. */
-    public static Optional<String> secondClient(Topology topology) {
+    static Optional<String> secondClient(Topology topology) {
         return atLeast(topology, Role.NOMAD_CLIENT, 2);
     }
 
     /** Servers that can elect another leader. */
-    public static Optional<String> quorumWithoutOne(Topology topology, Agent agent) {
+    static Optional<String> quorumWithoutOne(Topology topology, Agent agent) {
         return (agent == Agent.CONSUL ? consul(topology) : Optional.<String>empty())
                 .or(() -> atLeast(topology, agent.servers(), 3));
     }
 
     /** A fault of a client must not hit the only server. */
-    public static Optional<String> quorumWithoutAClient(Topology topology) {
+    static Optional<String> quorumWithoutAClient(Topology topology) {
         return topology.agents().stream()
                 .filter(agent -> topology.nomadClients().stream().anyMatch(client -> client.is(agent.servers())))
                 .flatMap(agent -> quorumWithoutOne(topology, agent).stream())
@@ -33,7 +33,7 @@ public final class NodeNeeds {
     }
 
     /** All that it takes to lose a client until the jobs run elsewhere. */
-    public static Optional<String> spareClient(Topology topology) {
+    static Optional<String> spareClient(Topology topology) {
         return secondClient(topology).or(() -> quorumWithoutAClient(topology));
     }
 

@@ -6,10 +6,10 @@ import io.nonet.trial.internal.observe.Task;
 import java.util.List;
 
 /** Follows the tasks of machines that lose their power and return. */
-public final class PowerLoss {
+final class PowerLoss {
     private PowerLoss() {}
 
-    public static List<Task> tasksOn(Stage stage, List<NodeSpec> nodes) {
+    static List<Task> tasksOn(Stage stage, List<NodeSpec> nodes) {
         return stage.jobs.all.stream()
                 .flatMap(job -> nodes.stream()
                         .flatMap(node -> job.running.runningOn(node).stream())
@@ -19,7 +19,7 @@ public final class PowerLoss {
     }
 
     /** Until a client reports, the servers call its dead tasks running. */
-    public static void awaitNews(Stage stage, List<Task> before) {
+    static void awaitNews(Stage stage, List<Task> before) {
         stage.waits.until("Nomad knows that the tasks have ended", Waits.RECOVERY, Waits.that(() -> before.stream()
                 .allMatch(task -> {
                     Task now = task.reload();

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 
 /** Cuts the power of all machines, and starts them again. */
-public final class PowerOutage implements Disturber {
+final class PowerOutage implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.OUTAGE, Trait.ENDS_TASKS, Trait.CUTS_ALL_POWER);

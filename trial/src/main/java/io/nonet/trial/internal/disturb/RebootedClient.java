@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Cuts the power of a client, which is back before Nomad has given it up. */
-public final class RebootedClient implements Disturber {
+final class RebootedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.ENDS_TASKS);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Restarts a client's Docker engine. */
-public final class RestartedDocker implements Disturber {
+final class RestartedDocker implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.ENDS_TASKS);

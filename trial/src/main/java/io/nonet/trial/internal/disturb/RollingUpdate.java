@@ -6,7 +6,7 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
 
 /** Rolls out a new version of one job after the other. */
-public final class RollingUpdate implements Disturber {
+final class RollingUpdate implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.UPDATES);

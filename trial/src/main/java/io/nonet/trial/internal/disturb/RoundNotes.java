@@ -18,7 +18,7 @@ public final class RoundNotes {
     private final List<String> evidence = new ArrayList<>();
     private final Map<ServiceProbe, String> failing = new HashMap<>();
 
-    public RoundNotes(CheckRuns check) {
+    RoundNotes(CheckRuns check) {
         this.check = check;
     }
 
@@ -35,7 +35,7 @@ public final class RoundNotes {
     }
 
     /** Records what shows that the disturbance took effect. From now on the user's check runs. */
-    public void tookEffect(String proof) {
+    void tookEffect(String proof) {
         evidence.add(proof);
         check.begin();
     }
@@ -55,7 +55,7 @@ public final class RoundNotes {
     }
 
     /** Remembers how the requests of a probe failed when they should have succeeded again, the first time that they did. */
-    public void stillFails(ServiceProbe probe, String how) {
+    void stillFails(ServiceProbe probe, String how) {
         failing.putIfAbsent(probe, how);
     }
 }

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Seals Vault while Nomad starts new instances, until these have asked for their tokens in vain. */
-public final class SealedVault {
+final class SealedVault {
     /** Longer than the outage that a result accepts unasked, and long enough for Nomad to stop further instances if it would. */
     private static final Duration AFTER_THE_FIRST = Duration.ofSeconds(10);
 
     private SealedVault() {}
 
     /** @param action makes Nomad start new instances */
-    public static void during(Stage stage, Runnable action) {
+    static void during(Stage stage, Runnable action) {
         Set<String> old = stage.jobs.all.stream()
                 .flatMap(job -> job.running.allocations().stream())
                 .map(Allocation::id)

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Seals Vault while a client is drained. */
-public final class SealedVaultDrain implements Disturber {
+final class SealedVaultDrain implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Seals Vault while Nomad rolls out a new version of the jobs that use it. */
-public final class SealedVaultUpdate implements Disturber {
+final class SealedVaultUpdate implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.UPDATES);

@@ -22,12 +22,12 @@ import java.util.function.Consumer;
  * number stays.
  */
 public final class ShortTimers implements AutoCloseable {
-    public static final Duration LEASE = Duration.ofSeconds(5);
+    static final Duration LEASE = Duration.ofSeconds(5);
 
-    public static final String OF_CONSUL =
+    static final String OF_CONSUL =
             "Nonet shortened a timer that is not the job's own: templates give Consul up within seconds, not after 5 min.";
 
-    public static final String OF_VAULT =
+    static final String OF_VAULT =
             "Nonet shortened timers that are not the job's own: templates read their secrets every " + LEASE.toSeconds()
                     + " s, not every 5 min (version 2) or as their lease says (version 1), and give up within about 1 min, not 6.";
 
@@ -117,7 +117,7 @@ public final class ShortTimers implements AutoCloseable {
     }
 
     /** The number of reads by a client's templates that Vault has not answered. */
-    public static long failedReads(Machine client) {
+    static long failedReads(Machine client) {
         return Long.parseLong(
                 client.exec(Polling.SOON, List.of("grep", "-cP", "^502 GET /v1/(?!sys/|auth/)", SERVICE + "/calls"))
                         .stdout()

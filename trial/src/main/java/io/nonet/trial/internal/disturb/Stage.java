@@ -45,7 +45,7 @@ public final class Stage {
     }
 
     /** Takes back a change that must stay until the jobs are judged. */
-    public void undoAfterVerdict(Runnable undo) {
+    void undoAfterVerdict(Runnable undo) {
         toUndo.push(undo);
     }
 }

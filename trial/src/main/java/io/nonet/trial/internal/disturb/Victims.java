@@ -35,7 +35,7 @@ public final class Victims {
     private final Set<Group> hit = new HashSet<>();
     private final Map<Group, Deque<String>> tasksLeft = new LinkedHashMap<>();
 
-    public Victims(Setup setup, Random random) {
+    Victims(Setup setup, Random random) {
         this.setup = setup;
         this.cluster = setup.cluster();
         this.jobs = setup.jobs();
@@ -43,7 +43,7 @@ public final class Victims {
     }
 
     /** Aims at these of the groups, or only at those with the user's service if there are any. Returns those that were not hit yet. */
-    public List<Group> aimAt(Predicate<Group> which) {
+    List<Group> aimAt(Predicate<Group> which) {
         List<Group> all = jobs.groups().stream().filter(which).toList();
         List<Group> chosen = all.stream()
                 .filter(group -> setup.service().filter(group::provides).isPresent())
@@ -57,7 +57,7 @@ public final class Victims {
         return aimedAt.stream().filter(group -> !hit.contains(group)).toList();
     }
 
-    public void hits(Group group) {
+    void hits(Group group) {
         hit.add(group);
     }
 
@@ -67,7 +67,7 @@ public final class Victims {
     }
 
     /** Picks the client that runs most of the groups that were not hit yet, and most of their instances; at random among equals. */
-    public NodeSpec pickClient(Predicate<Group> which) {
+    NodeSpec pickClient(Predicate<Group> which) {
         List<Group> groups = aimAt(which);
         List<Allocation> running = jobs.running();
         Map<String, List<Allocation>> byClient = running.stream()
@@ -95,13 +95,13 @@ public final class Victims {
     }
 
     /** Whether a node has the cluster's only Vault server, and a job needs that. */
-    public boolean runsNeededVault(String node) {
+    boolean runsNeededVault(String node) {
         return cluster.topology().vaultNode().map(NodeSpec::name).equals(Optional.of(node))
                 && jobs.groups().stream().anyMatch(Group::usesVault);
     }
 
     /** From now on, trouble with this node is the disturbance's doing. Returns the node. */
-    public NodeSpec disturbs(NodeSpec node) {
+    NodeSpec disturbs(NodeSpec node) {
         setup.disturbed().add(node.name());
         if (node.is(Role.NOMAD_CLIENT)) {
             cluster.askServersOtherThan(node);
@@ -110,7 +110,7 @@ public final class Victims {
     }
 
     /** Aims at each lasting task of the groups. Returns the names of those that were not hit yet; remove each that you hit. */
-    public Map<Group, Deque<String>> aimAtTasks() {
+    Map<Group, Deque<String>> aimAtTasks() {
         aimAt(any -> true).forEach(group -> tasksLeft.putIfAbsent(group, new ArrayDeque<>(group.lastingTasks())));
         return Collections.unmodifiableMap(tasksLeft);
     }

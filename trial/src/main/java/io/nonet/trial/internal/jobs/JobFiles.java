@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Prepares several job files to run together. */
-public final class JobFiles {
+final class JobFiles {
     private JobFiles() {}
 
     /** Gives each file the host volumes of all, and only the first their registry: the clients restart whenever they get one. */
-    public static List<AdaptedJob> configuringClientsOnce(List<AdaptedJob> jobs) {
+    static List<AdaptedJob> configuringClientsOnce(List<AdaptedJob> jobs) {
         List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
         Map<String, Path> volumes = new HashMap<>();
         files.forEach(file -> volumes.putAll(file.needs().hostVolumes()));

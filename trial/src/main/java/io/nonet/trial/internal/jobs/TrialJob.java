@@ -41,9 +41,9 @@ public final class TrialJob {
     public final JobModel model;
     public final List<Group> groups;
     public final Substitutes substitutes;
-    public final JobNeeds.Dispatch dispatch;
+    final JobNeeds.Dispatch dispatch;
 
-    public TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
+    TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
         JobSpec spec = planned.spec();
         this.file = file.name();
         this.substitutes = planned.substitutes();
@@ -184,7 +184,7 @@ public final class TrialJob {
     }
 
     /** Whether an allocation has failed that Nomad will never replace, since its group turns rescheduling off. */
-    public boolean isGivenUp() {
+    boolean isGivenUp() {
         List<Allocation> all = running.allocations();
         return !isSystem()
                 && groups.stream().anyMatch(group -> {

@@ -117,7 +117,7 @@ public final class TrialJobs {
      *
      * @param looksUp whether the first job looks up the second
      */
-    public static <T> List<List<T>> waves(List<T> jobs, BiPredicate<T, T> looksUp) {
+    static <T> List<List<T>> waves(List<T> jobs, BiPredicate<T, T> looksUp) {
         List<List<T>> waves = new ArrayList<>();
         List<T> rest = new ArrayList<>(jobs);
         while (!rest.isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs {@code allocations.pl} on a client. */
-public final class AllocationsScript {
+final class AllocationsScript {
     private static final String ALLOCATIONS = Resources.text(AllocationsScript.class, "allocations.pl");
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -22,12 +22,12 @@ public final class AllocationsScript {
      *
      * @throws MachineException if the machine is off
      */
-    public static Set<String> allocationsAlive(Machine client) {
+    static Set<String> allocationsAlive(Machine client) {
         return run(client, List.of("processes")).collect(Collectors.toSet());
     }
 
     /** The lines that {@code allocations.pl} prints for these arguments. */
-    public static Stream<String> run(Machine client, List<String> arguments) {
+    static Stream<String> run(Machine client, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("perl", "-e", ALLOCATIONS, "--"));
         command.addAll(arguments);
         return client.run(LIMIT, "cannot look at its allocations", command).lines();

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks at the files of an allocation on its client. */
-public final class DiskReader {
+final class DiskReader {
     private static final Pattern PATH = Pattern.compile("(?<![\\w.:/}$)-])(?:/[\\w.-]+)+(?![\\w.$-])");
 
     /** Nomad, Consul, the system or any task write there. */
@@ -38,7 +38,7 @@ public final class DiskReader {
      *
      * @param since when the job was started, by the cluster's clock; older files were not written by it
      */
-    public static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since) {
+    static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since) {
         List<String> arguments = new ArrayList<>(List.of(
                 "files",
                 allocation.id(),
@@ -54,7 +54,7 @@ public final class DiskReader {
      *
      * @param rendered the paths to leave out
      */
-    public static Disk parse(Allocation allocation, Stream<String> lines, Set<String> rendered) {
+    static Disk parse(Allocation allocation, Stream<String> lines, Set<String> rendered) {
         List<Disk.Cut> cuts = new ArrayList<>();
         Set<String> storages = new HashSet<>();
         Map<String, File> files = new TreeMap<>();
@@ -85,7 +85,7 @@ public final class DiskReader {
     }
 
     /** The paths that tasks without a file system of their own name. Nothing else tells where on the client they write. */
-    public static List<String> hostPaths(Group group) {
+    static List<String> hostPaths(Group group) {
         return group.block().tasks().stream()
                 .filter(task -> task.driver().equals("raw_exec"))
                 .flatMap(task -> task.texts().get().stream())

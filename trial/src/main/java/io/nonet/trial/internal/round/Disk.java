@@ -59,7 +59,7 @@ public record Disk(Allocation allocation, Set<String> storages, Map<String, File
      * @param next the first path that it left out
      */
     public record Cut(Place place, String folder, String next) {
-        public boolean hides(File file) {
+        boolean hides(File file) {
             String path = file.path();
             String[] own = path.split("/", -1);
             String[] first = next.split("/", -1);

@@ -26,7 +26,7 @@ public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> 
     }
 
     /** The same for clients of which one waited this long for an answer: all may have been waiting so. */
-    public Duration acceptableSilence(Duration slowestRequest) {
+    Duration acceptableSilence(Duration slowestRequest) {
         return maxOutage.orElse(Collections.max(List.of(acceptableOutage(), slowestRequest.plus(FOR_A_BUSY_MACHINE))));
     }
 

@@ -105,7 +105,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
     }
 
     /** How long the service was down: its longest silence, unless no request failed. */
-    public Duration outage() {
+    Duration outage() {
         return failed().isEmpty() ? Duration.ZERO : silence();
     }
 

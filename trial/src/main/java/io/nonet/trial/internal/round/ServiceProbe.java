@@ -64,7 +64,7 @@ public record ServiceProbe(
             Hidden<Map<String, List<String>>> headers,
             String port,
             String serverName) {
-        public static final Call CONNECTION = connection(Map.of(), "");
+        static final Call CONNECTION = connection(Map.of(), "");
 
         private static Call connection(Map<String, List<String>> headers, String port) {
             return new Call(Protocol.TCP, false, "", "", Hidden.of(""), Hidden.of(headers), port, "");
@@ -129,7 +129,7 @@ public record ServiceProbe(
         }
 
         /** The user's request in place of this call. A check of another port says nothing about the service's own. */
-        public Call replacedBy(ServiceRequest request) {
+        Call replacedBy(ServiceRequest request) {
             Call like = protocol != Protocol.GRPC && port.isEmpty() ? this : CONNECTION;
             return new Call(
                     Protocol.HTTP,

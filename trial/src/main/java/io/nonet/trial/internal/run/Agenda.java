@@ -11,53 +11,53 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 
 /** The disturbances that no cluster has taken yet, and all that was asked for and not done. Safe for use by several threads. */
-public final class Agenda {
+final class Agenda {
     private final Queue<Disturbance> waiting;
     private final Set<Disturbance> unfinished = new ConcurrentSkipListSet<>();
     private final Set<String> skipped = new CopyOnWriteArraySet<>();
     private final Set<String> notDone = new CopyOnWriteArraySet<>();
 
-    public Agenda(List<Disturbance> disturbances) {
+    Agenda(List<Disturbance> disturbances) {
         this.waiting = new ConcurrentLinkedQueue<>(disturbances);
         unfinished.addAll(disturbances);
     }
 
     /** Takes the next one; empty if none is left. */
-    public Optional<Disturbance> next() {
+    Optional<Disturbance> next() {
         return Optional.ofNullable(waiting.poll());
     }
 
     /** Takes this one. Returns false if another cluster has. */
-    public boolean take(Disturbance disturbance) {
+    boolean take(Disturbance disturbance) {
         return waiting.remove(disturbance);
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return waiting.isEmpty();
     }
 
     /** Call it once a disturbance has its results, or was skipped. */
-    public void finish(Disturbance disturbance) {
+    void finish(Disturbance disturbance) {
         unfinished.remove(disturbance);
     }
 
     /** Notes a skipped disturbance that nobody asked for by name. */
-    public void skipped(TrialPlan.Skip skip) {
+    void skipped(TrialPlan.Skip skip) {
         skipped.add(skip.toString());
     }
 
     /** Those, in words. */
-    public List<String> skipped() {
+    List<String> skipped() {
         return List.copyOf(skipped);
     }
 
     /** Notes something else that was asked for and is not done. The trial cannot pass then. */
-    public void notDone(String sentence) {
+    void notDone(String sentence) {
         notDone.add(sentence);
     }
 
     /** Those sentences, and one for the disturbances that the trial did not get to. */
-    public List<String> notDone() {
+    List<String> notDone() {
         Optional<String> rest = unfinished.stream().map(Disturbance::label).reduce((some, more) -> some + ", " + more);
         return Stream.concat(
                         notDone.stream(),

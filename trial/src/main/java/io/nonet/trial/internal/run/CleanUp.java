@@ -3,7 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.junit.Story;
 
 /** Runs what follows a verdict. Whatever goes wrong in it says nothing about the jobs, and leaves their results as they are. */
-public final class CleanUp {
+final class CleanUp {
     private CleanUp() {}
 
     /**
@@ -11,7 +11,7 @@ public final class CleanUp {
      *
      * @param what in words that follow "Nonet could not"
      */
-    public static boolean run(Story story, String what, Runnable action) {
+    static boolean run(Story story, String what, Runnable action) {
         try {
             action.run();
             return true;

@@ -54,7 +54,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The part of a trial that runs on one cluster: starts the jobs and their clients, and takes disturbances until none is left. */
-public final class ClusterTrial {
+final class ClusterTrial {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTrial.class);
     /** For a service without a check to begin to listen. */
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
@@ -76,7 +76,7 @@ public final class ClusterTrial {
     private Substitutes substitutes = Substitutes.NONE;
 
     /** @param recorder records a result, and returns it without secrets */
-    public ClusterTrial(TrialOptions options, Agenda agenda, Cluster cluster, UnaryOperator<JobTried> recorder) {
+    ClusterTrial(TrialOptions options, Agenda agenda, Cluster cluster, UnaryOperator<JobTried> recorder) {
         this.options = options;
         this.agenda = agenda;
         this.log = new ResultLog(options, agenda, cluster, recorder);
@@ -86,12 +86,12 @@ public final class ClusterTrial {
         this.began = cluster.timeline().nanos();
     }
 
-    public Substitutes substitutes() {
+    Substitutes substitutes() {
         return substitutes;
     }
 
     /** The results so far. */
-    public List<JobTried> results() {
+    List<JobTried> results() {
         return log.results();
     }
 
@@ -101,7 +101,7 @@ public final class ClusterTrial {
      * @return why it ended early; empty if it did not
      * @throws JobFileException if a file or a choice of the user is wrong
      */
-    public Optional<Ending> run() {
+    Optional<Ending> run() {
         try {
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()

@@ -40,7 +40,7 @@ public final class ControlRun {
      * @param versions those that were never tested, in words
      * @param ending why the control ended early; empty if it did not
      */
-    public ControlRun(String versions, List<JobTried> results, Optional<Ending> ending) {
+    ControlRun(String versions, List<JobTried> results, Optional<Ending> ending) {
         this.versions = versions;
         this.results = results;
         this.ending = ending;
@@ -93,7 +93,7 @@ public final class ControlRun {
         }
     }
 
-    public static ControlRun notRun(String versions, String why) {
+    static ControlRun notRun(String versions, String why) {
         return new ControlRun(versions, List.of(), Optional.of(new Ending(Verdict.INCONCLUSIVE, why)));
     }
 

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link ControlRun}. */
-public final class ResultLog {
+final class ResultLog {
     private final TrialOptions options;
     private final Agenda agenda;
     private final Story story;
@@ -31,7 +31,7 @@ public final class ResultLog {
     private final List<JobTried> suspected = new ArrayList<>();
 
     /** @param recorder records a result, and returns it without secrets */
-    public ResultLog(TrialOptions options, Agenda agenda, Cluster cluster, UnaryOperator<JobTried> recorder) {
+    ResultLog(TrialOptions options, Agenda agenda, Cluster cluster, UnaryOperator<JobTried> recorder) {
         this.options = options;
         this.agenda = agenda;
         this.story = new Story(cluster.timeline());
@@ -40,12 +40,12 @@ public final class ResultLog {
     }
 
     /** Those that were recorded so far. */
-    public List<JobTried> results() {
+    List<JobTried> results() {
         return List.copyOf(results);
     }
 
     /** Takes the verdicts of a round, one for each job. */
-    public void add(Disturbance disturbance, List<JobTried> verdicts) {
+    void add(Disturbance disturbance, List<JobTried> verdicts) {
         agenda.finish(disturbance);
         for (JobTried result : verdicts) {
             if (untested.isPresent()
@@ -60,7 +60,7 @@ public final class ResultLog {
     }
 
     /** Gives all jobs the same result, for a disturbance that has shown nothing about them. */
-    public void addForAll(TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
+    void addForAll(TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
         add(
                 disturbance,
                 jobs.all.stream()
@@ -80,7 +80,7 @@ public final class ResultLog {
     }
 
     /** A skipped disturbance has a result of its own if it was asked for by name. Else all results say that they do not cover it. */
-    public void skip(TrialJobs jobs, TrialPlan.Skip skip) {
+    void skip(TrialJobs jobs, TrialPlan.Skip skip) {
         if (skip.isNamed()) {
             String reason = skip + ".";
             addForAll(
@@ -95,7 +95,7 @@ public final class ResultLog {
     }
 
     /** Runs one control for all failures that need it, and records them as they stand then. Returns the ending as it stands. */
-    public Optional<Ending> afterControl(TrialJobs jobs, Optional<Ending> ending) {
+    Optional<Ending> afterControl(TrialJobs jobs, Optional<Ending> ending) {
         boolean didNotStart =
                 ending.filter(own -> own.verdict() == Verdict.FAILED).isPresent();
         if (untested.isEmpty() || (suspected.isEmpty() && !didNotStart)) {
@@ -117,7 +117,7 @@ public final class ResultLog {
     }
 
     /** Records the failures that have not had their control, and will have none. */
-    public void end() {
+    void end() {
         untested.ifPresent(versions -> publishSuspected(ControlRun.notRun(versions, "the trial ended before")));
     }
 

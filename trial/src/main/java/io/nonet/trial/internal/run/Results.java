@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Makes one result of those of all disturbances and jobs. */
-public final class Results {
+final class Results {
     private Results() {}
 
     /**
@@ -21,7 +21,7 @@ public final class Results {
      * @param endings why clusters ended early
      * @param notDone a sentence for each thing that was asked for, and has no result
      */
-    public static TrialResult of(
+    static TrialResult of(
             List<JobTried> results,
             List<Ending> endings,
             List<String> notDone,

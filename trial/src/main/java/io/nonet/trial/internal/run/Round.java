@@ -46,7 +46,7 @@ import java.util.Optional;
 import java.util.Random;
 
 /** One disturbance: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
-public final class Round {
+final class Round {
 
     private final Setup setup;
     private final Disturbance disturbance;
@@ -61,7 +61,7 @@ public final class Round {
     private final Deque<Runnable> toUndo = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
-    public Round(Setup setup, Disturbance disturbance, Random random) {
+    Round(Setup setup, Disturbance disturbance, Random random) {
         this.setup = setup;
         this.disturbance = disturbance;
         this.disturber = Disturber.of(disturbance);
@@ -76,7 +76,7 @@ public final class Round {
     }
 
     /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
-    public void prepare() {
+    void prepare() {
         setup.disturbed().clear();
         Map<ServiceProbe, String> failing = setup.awaitRequests("requests succeed", CheckRuns.WARM_UP, now());
         if (!failing.isEmpty()) {
@@ -93,7 +93,7 @@ public final class Round {
      *
      * @throws RuntimeException or an {@link AssertionError} if the cluster or Nonet failed
      */
-    public RoundRecord run() {
+    RoundRecord run() {
         Map<Group, List<Disk>> disks = setup.disks().read();
         List<Allocation> before = jobs.running();
         long relayFailures = setup.clients().relayFailures();
@@ -187,12 +187,12 @@ public final class Round {
     }
 
     /** Whether the disturbance has changed values that {@link #undo} has not restored yet. */
-    public boolean hasChangedValues() {
+    boolean hasChangedValues() {
         return !toUndo.isEmpty();
     }
 
     /** Gives values that the disturbance has changed their old content. Safe to repeat. */
-    public void undo() {
+    void undo() {
         while (!toUndo.isEmpty()) {
             toUndo.pop().run();
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param named those that must run. The others were chosen by default or by {@code all}, which mean those that apply
  */
 public record Selection(List<Disturbance> all, Set<Disturbance> named) {
-    public static final Selection USUAL = parse("");
+    static final Selection USUAL = parse("");
 
     public Selection {
         all = all.stream().distinct().sorted().toList();

@@ -53,7 +53,7 @@ public record SoundJob(
     }
 
     /** One for each type, driver, kind of network and provider of services that these jobs use together. */
-    public static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
+    static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
         Set<Driver> offered = topology.nomadClients().stream()
                 .flatMap(client -> topology.drivers(client).stream())
                 .collect(Collectors.toSet());

@@ -9,9 +9,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Trusts every server. A trial connects only to its own cluster's nodes. */
-public final class AnyCertificate implements X509TrustManager {
+final class AnyCertificate implements X509TrustManager {
     /** @param own the client's certificates */
-    public SSLSocketFactory sockets(KeyManager... own) {
+    SSLSocketFactory sockets(KeyManager... own) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own, new TrustManager[] {this}, null);

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Follows a service in Consul, and corrects two errors of Consul's servers for which a job is not to blame. */
-public final class ConsulDiscovery implements Discovery {
+final class ConsulDiscovery implements Discovery {
     /** An agent that does not answer must not hold up the news of the other instances. */
     private static final Duration AGENT_TIMEOUT = Duration.ofMillis(500);
 
     private final Instances instances;
 
-    public ConsulDiscovery(Cluster cluster, String service, Predicate<String> isDisturbed) {
+    ConsulDiscovery(Cluster cluster, String service, Predicate<String> isDisturbed) {
         this.instances = Instances.follow(cluster.consul(), service, health(cluster, isDisturbed), cluster.timeline());
     }
 
@@ -33,7 +33,7 @@ public final class ConsulDiscovery implements Discovery {
      *       30 s ({@code retryFailIntv} in {@code agent/ae/ae.go} of Consul 1.14.3). So there the agent must still have the instance.
      * </ul>
      */
-    public static Predicate<ServiceInstance> health(Cluster cluster, Predicate<String> isDisturbed) {
+    static Predicate<ServiceInstance> health(Cluster cluster, Predicate<String> isDisturbed) {
         Set<String> wereAway = new HashSet<>();
         return instance -> {
             String node = instance.node().name();

@@ -46,7 +46,7 @@ public final class Edge implements AutoCloseable {
     private boolean hasStandIns;
 
     /** @param tags of each probe's service, as they are registered */
-    public Edge(Cluster cluster, Balancer balancer, Map<ServiceProbe, List<String>> tags, Set<String> namespaces) {
+    Edge(Cluster cluster, Balancer balancer, Map<ServiceProbe, List<String>> tags, Set<String> namespaces) {
         this.cluster = cluster;
         this.balancer = balancer;
         this.tags = tags;
@@ -95,7 +95,7 @@ public final class Edge implements AutoCloseable {
         }
     }
 
-    public static boolean hasRoute(Balancer balancer, ServiceProbe probe) {
+    static boolean hasRoute(Balancer balancer, ServiceProbe probe) {
         return route(balancer, probe, ownTags(probe)).isPresent();
     }
 
@@ -114,7 +114,7 @@ public final class Edge implements AutoCloseable {
     }
 
     /** The probe as a browser would send it; empty if its service has no route that stays. */
-    public Optional<ServiceProbe> inFront(ServiceProbe probe) {
+    Optional<ServiceProbe> inFront(ServiceProbe probe) {
         if (EdgeRoute.differsByInstance(ownTags(probe))) {
             story.warn(
                     "The route of service " + probe.service()

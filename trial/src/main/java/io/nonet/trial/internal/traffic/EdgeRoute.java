@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param strips whether the service gets paths without that
  * @param entryPoint Traefik's name of the port; empty for any
  */
-public record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String entryPoint) {
+record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String entryPoint) {
     private static final String ROUTERS = "traefik.http.routers.";
     private static final String ANY_HOST = "nonet.example";
     private static final Pattern OF_AN_INSTANCE =
@@ -31,13 +31,13 @@ public record EdgeRoute(String host, String prefix, boolean strips, boolean tls,
      *
      * @param path a route that leads to it comes first; empty for any
      */
-    public static Optional<EdgeRoute> of(Balancer balancer, String service, List<String> tags, String path) {
+    static Optional<EdgeRoute> of(Balancer balancer, String service, List<String> tags, String path) {
         return all(balancer, service, tags)
                 .min(Comparator.comparing(route -> !path.startsWith(route.prefix) && !path.isEmpty()));
     }
 
     /** Whether the tags of a job file give each instance a router, host name or path of its own. */
-    public static boolean differsByInstance(List<String> tags) {
+    static boolean differsByInstance(List<String> tags) {
         return tags.stream()
                 .filter(tag -> tag.matches("(?s)urlprefix-.*|traefik\\.http\\.routers\\..*\\.rule\\s*=.*"))
                 .anyMatch(OF_AN_INSTANCE.asPredicate());
@@ -62,7 +62,7 @@ public record EdgeRoute(String host, String prefix, boolean strips, boolean tls,
     }
 
     /** The tags for Traefik, by their keys in lower case. */
-    public static Map<String, String> settings(List<String> tags) {
+    static Map<String, String> settings(List<String> tags) {
         Map<String, String> settings = new LinkedHashMap<>();
         tags.stream()
                 .filter(tag -> tag.startsWith("traefik."))
@@ -72,7 +72,7 @@ public record EdgeRoute(String host, String prefix, boolean strips, boolean tls,
     }
 
     /** The elements of a setting that is a list. */
-    public static Stream<String> list(String value) {
+    static Stream<String> list(String value) {
         return Stream.of(value.split(",", -1)).map(String::strip).filter(name -> !name.isEmpty());
     }
 
@@ -135,7 +135,7 @@ public record EdgeRoute(String host, String prefix, boolean strips, boolean tls,
     }
 
     /** The path that a browser asks for, so that the service gets this one if its route allows that. */
-    public String pathFor(String own) {
+    String pathFor(String own) {
         return strips ? prefix.replaceFirst("/$", "") + own : own.startsWith(prefix) ? own : prefix;
     }
 }

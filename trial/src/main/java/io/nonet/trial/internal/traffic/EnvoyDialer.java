@@ -29,7 +29,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param host the name by which Envoy chooses the service
  * @param speaksHttp whether Envoy passes on requests, and not connections
  */
-public record EnvoyDialer(Relay relay, Optional<SSLSocketFactory> tls, String host, boolean speaksHttp)
+record EnvoyDialer(Relay relay, Optional<SSLSocketFactory> tls, String host, boolean speaksHttp)
         implements Dialer {
     /** Envoy accepts every connection, and closes it within milliseconds if it cannot pass it on. */
     private static final int TO_CLOSE_MILLIS = 300;
@@ -37,7 +37,7 @@ public record EnvoyDialer(Relay relay, Optional<SSLSocketFactory> tls, String ho
     private static final int TO_ANSWER_MILLIS = 10_000;
 
     /** Whether the head of an answer is Envoy's own, such as a refusal. It adds this header only to those that it passes on. */
-    public static boolean isEnvoys(String head) {
+    static boolean isEnvoys(String head) {
         return !head.toLowerCase(Locale.ROOT).contains("x-envoy-upstream-service-time")
                 || head.contains("RBAC: access denied")
                 || head.contains("upstream connect error");

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A port on the host's loopback address, which passes each connection on to the next instance of a service, or closes it. */
-public final class Forwarder implements AutoCloseable {
+final class Forwarder implements AutoCloseable {
     /** For programs that close their side as soon as they have sent their request. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
@@ -33,7 +33,7 @@ public final class Forwarder implements AutoCloseable {
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    public Forwarder(Dialer dialer, Supplier<Optional<Target>> nextTarget) {
+    Forwarder(Dialer dialer, Supplier<Optional<Target>> nextTarget) {
         this.dialer = dialer;
         this.nextTarget = nextTarget;
         try {
@@ -44,7 +44,7 @@ public final class Forwarder implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    public InetSocketAddress address() {
+    InetSocketAddress address() {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLSocketFactory;
 /** The jobs' part of Consul's service mesh: how Nonet calls their services through it, and whether their own calls get through. */
 public final class Mesh {
     /** The service as which Nonet calls. It gets an intention for each that it calls. */
-    public static final String CALLER = "nonet-try";
+    static final String CALLER = "nonet-try";
 
     private static final String CALL = Resources.text(Mesh.class, "call-upstream.sh");
 
@@ -45,7 +45,7 @@ public final class Mesh {
     }
 
     /** The service that a client reaches with a certificate of the mesh at the instances of this one; empty if it needs none. */
-    public Optional<String> behind(ServiceBlock service) {
+    Optional<String> behind(ServiceBlock service) {
         return service.has(ProxyBlock.Kind.PROXY)
                 ? Optional.of(service.name())
                 : service.proxy().flatMap(proxy -> proxy.linkedServices().stream()
@@ -112,13 +112,13 @@ public final class Mesh {
     }
 
     /** Whether a service uses its sidecar to call others, and none of the jobs calls it through the mesh. */
-    public boolean onlyCalls(String service) {
+    boolean onlyCalls(String service) {
         return upstreams().anyMatch(one -> one.source().name().equals(service) && canBeTried(one))
                 && upstreams().noneMatch(one -> one.route().destination().equals(service));
     }
 
     /** A sentence for each route and proxy through which no call is made, if Nonet sends these probes. */
-    public List<String> notTried(Collection<ServiceProbe> probes) {
+    List<String> notTried(Collection<ServiceProbe> probes) {
         Stream<String> routes = upstreams()
                 .filter(one -> !canBeTried(one))
                 .map(one -> "from " + one.source() + " to " + one.route().destination());
@@ -155,7 +155,7 @@ public final class Mesh {
     }
 
     /** Calls each upstream from inside an instance, as its task would. Says which call did not get through. */
-    public Optional<String> firstDeadUpstream() {
+    Optional<String> firstDeadUpstream() {
         return upstreams()
                 .filter(this::canBeTried)
                 .flatMap(one -> failure(one).stream())

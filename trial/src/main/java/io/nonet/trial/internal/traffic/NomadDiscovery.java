@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Follows a service of the provider {@code nomad}. Nomad lists all instances; as with Consul, only those count whose checks pass. */
-public final class NomadDiscovery implements Discovery {
+final class NomadDiscovery implements Discovery {
     private static final Duration PAUSE = Duration.ofMillis(150);
     /** A client that is cut off does not tell the results of its checks, and must not hold up those of the others. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(1);
@@ -29,7 +29,7 @@ public final class NomadDiscovery implements Discovery {
     private volatile List<Instance> listed = List.of();
 
     /** @param hasChecks whether the instance with this id has any */
-    public NomadDiscovery(NomadClient nomad, String service, Predicate<String> hasChecks) {
+    NomadDiscovery(NomadClient nomad, String service, Predicate<String> hasChecks) {
         this.nomad = nomad;
         this.service = service;
         this.hasChecks = hasChecks;

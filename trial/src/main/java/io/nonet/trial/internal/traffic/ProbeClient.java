@@ -40,7 +40,7 @@ import okhttp3.Response;
  * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
  * are for the names of its real cluster. Safe for use by several threads.
  */
-public final class ProbeClient implements ServiceTraffic.Client {
+final class ProbeClient implements ServiceTraffic.Client {
 
     private static final int LONGEST_BODY = 200;
     private static final int MOST_REDIRECTS = 5;
@@ -55,7 +55,7 @@ public final class ProbeClient implements ServiceTraffic.Client {
     private volatile boolean keepsBodies = true;
     private volatile Optional<Balancer> balancer = Optional.empty();
 
-    public ProbeClient(
+    ProbeClient(
             Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
         this.call = call;
         this.dialer = dialer;
@@ -79,13 +79,13 @@ public final class ProbeClient implements ServiceTraffic.Client {
     }
 
     /** From now on its answers have no bodies. Returns this client. */
-    public ProbeClient withoutBodies() {
+    ProbeClient withoutBodies() {
         keepsBodies = false;
         return this;
     }
 
     /** From now on the errors that this balancer answers itself are named so, such as {@code 502 of traefik}. */
-    public void behind(Balancer inFront) {
+    void behind(Balancer inFront) {
         balancer = Optional.of(inFront);
     }
 
@@ -234,10 +234,10 @@ public final class ProbeClient implements ServiceTraffic.Client {
     }
 
     /** The service answered, but not well; the message says how. */
-    public static final class BadAnswer extends IOException {
+    static final class BadAnswer extends IOException {
         private static final long serialVersionUID = 1L;
 
-        public BadAnswer(String how) {
+        BadAnswer(String how) {
             super(how);
         }
     }

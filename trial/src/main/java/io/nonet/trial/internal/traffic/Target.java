@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 
 /** Where a request goes: an address on the cluster's network, and the node that has it. */
 public record Target(String node, String address, int port) {
-    public InetSocketAddress socketAddress() {
+    InetSocketAddress socketAddress() {
         return new InetSocketAddress(address, port);
     }
 

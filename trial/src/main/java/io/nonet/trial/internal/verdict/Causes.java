@@ -36,7 +36,7 @@ public final class Causes {
      *
      * @param output the last lines of the {@linkplain TaskEvents#firstEnd first task that ended}
      */
-    public Causes(Group group, TaskEvents events, List<String> output) {
+    Causes(Group group, TaskEvents events, List<String> output) {
         this.group = group;
         this.events = events;
         this.output = output;
@@ -122,7 +122,7 @@ public final class Causes {
     }
 
     /** Explains requests that do not succeed again by the templates that look up services. */
-    public void staleAddresses() {
+    void staleAddresses() {
         group.block().tasks().forEach(task -> task.templates().forEach(template -> {
             if (!template.lookups().isEmpty()) {
                 staleAddresses(task.name(), template);
@@ -180,7 +180,7 @@ public final class Causes {
     }
 
     /** Explains that a new instance failed its requests for this time. */
-    public void earlyCheck(ServiceProbe probe, Duration time) {
+    void earlyCheck(ServiceProbe probe, Duration time) {
         boolean hasCheck =
                 probe.registrations().stream().anyMatch(block -> !block.checks().isEmpty());
         findings.add(Findings.cause(
@@ -193,7 +193,7 @@ public final class Causes {
     }
 
     /** Explains that the user's check failed while instances were replaced that passed their own. */
-    public void weakCheck(ServiceProbe probe) {
+    void weakCheck(ServiceProbe probe) {
         findings.add(Findings.cause(
                 "early-check",
                 "Nomad took the new instances of service " + probe.service()
@@ -202,7 +202,7 @@ public final class Causes {
     }
 
     /** Advises what keeps the data that was left behind. */
-    public void lostData(DataLoss loss, boolean wasStopped) {
+    void lostData(DataLoss loss, boolean wasStopped) {
         boolean onOwnDisk = loss.places().contains(Place.DATA) || loss.places().contains(Place.LOCAL);
         if (onOwnDisk && wasStopped && !group.block().disk().migrates()) {
             advice.add(new Advice(

@@ -16,9 +16,9 @@ import java.util.List;
  * @param asked each probe, and the user's check
  * @param notChecked what nobody checked
  */
-public record Coverage(List<String> asked, List<String> notChecked) {
+record Coverage(List<String> asked, List<String> notChecked) {
 
-    public static Coverage of(RoundRecord round, JobRecord job) {
+    static Coverage of(RoundRecord round, JobRecord job) {
         List<Group> groups = job.groups().stream().map(GroupRecord::group).toList();
         boolean hasCheck = round.check().isPresent();
         List<ServiceProbe> own = round.traffic().stream()

@@ -41,7 +41,7 @@ public record DataLoss(
         Set<Place> places,
         boolean hadData,
         Map<String, Place> unseen) {
-    public static final String ID = "data-left-behind";
+    static final String ID = "data-left-behind";
     public static final DataLoss NONE = new DataLoss(Map.of(), Map.of(), Set.of(), Set.of(), false, Map.of());
 
     private static final Pattern OF_A_PROCESS = Pattern.compile(".*(?:[./]pid|\\.sock|\\.lock)");

@@ -19,8 +19,8 @@ import java.util.Set;
  *
  * @param hasSuffered whether one of the group's services failed
  */
-public record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered) {
-    public Causes causes() {
+record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered) {
+    Causes causes() {
         Group group = seen.group();
         Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
         if (round.impact().has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
@@ -46,7 +46,7 @@ public record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, bool
         return causes;
     }
 
-    public List<Advice> advice() {
+    List<Advice> advice() {
         List<Advice> all = traffic().isEmpty()
                 ? JobAdvice.forOutage(symptoms(), seen.group())
                 : JobAdvice.of(symptoms(), seen.group());
@@ -57,7 +57,7 @@ public record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, bool
                 .toList();
     }
 
-    public List<Advice> adviceToASurvivor() {
+    List<Advice> adviceToASurvivor() {
         return traffic().isEmpty() ? List.of() : JobAdvice.forSurvivor(round.impact(), seen.group());
     }
 

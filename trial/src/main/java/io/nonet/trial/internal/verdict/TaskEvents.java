@@ -29,7 +29,7 @@ public final class TaskEvents {
      * @param wasAsked whether Nomad or Nonet had just told the task to end
      */
     public record Happened(Allocation allocation, String task, Event event, boolean wasAsked) {
-        public String subject() {
+        String subject() {
             return "task " + task + " of " + Phrases.name(allocation);
         }
 
@@ -89,7 +89,7 @@ public final class TaskEvents {
     }
 
     /** The first task that Nomad did not restart. */
-    public Optional<Happened> firstNotRestarted() {
+    Optional<Happened> firstNotRestarted() {
         return events.stream()
                 .filter(one -> one.event().type().equals("Not Restarting") && !isDone(one))
                 .findFirst();
