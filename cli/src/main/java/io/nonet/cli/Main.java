@@ -31,7 +31,7 @@ import io.nonet.cli.test.ReportCommand;
 import io.nonet.cli.test.ScenarioCommand;
 import io.nonet.cli.test.SelftestCommand;
 import io.nonet.cli.test.TortureCommand;
-import io.nonet.cli.test.TryCommand;
+import io.nonet.cli.trial.TryCommand;
 import io.nonet.cli.use.EnvCommand;
 import io.nonet.cli.use.HoldTunnelsCommand;
 import io.nonet.cli.use.NodeCommands;

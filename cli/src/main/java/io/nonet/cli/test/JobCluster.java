@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Chooses the cluster for a user's jobs, and has the options for that. */
-final class JobCluster extends CommandOptions {
+public final class JobCluster extends CommandOptions {
     private static final String SAVED = "# The cluster that Nonet assumed for ";
 
     @Option(
@@ -41,19 +41,19 @@ final class JobCluster extends CommandOptions {
     private @Nullable Path saveTo;
 
     /** The options that lead to the same cluster. */
-    List<String> words() {
+    public List<String> words() {
         return allowsPrivileged ? List.of("--allow-privileged") : List.of();
     }
 
     /** @param when such as {@code with --cluster} */
-    void requireNoOptions(String when) {
+    public void requireNoOptions(String when) {
         if (allowsPrivileged || saveTo != null) {
             throw wrong((allowsPrivileged ? "--allow-privileged" : "--save-topology") + ": has no effect " + when
                     + ", since Nonet does not choose the clients then");
         }
     }
 
-    boolean saves() {
+    public boolean saves() {
         return saveTo != null;
     }
 
@@ -62,7 +62,7 @@ final class JobCluster extends CommandOptions {
      *
      * @throws JobFileException if a file is wrong
      */
-    List<AdaptedJob> read(CliContext context, TopologyOptions options, Topology base, List<JobFile> files) {
+    public List<AdaptedJob> read(CliContext context, TopologyOptions options, Topology base, List<JobFile> files) {
         if (!options.leavesClientsOpen(context)) {
             requireNoOptions("with a topology file of your own");
         }
@@ -79,7 +79,7 @@ final class JobCluster extends CommandOptions {
      * @param withBatchJobs whether these run, too
      * @throws JobFileException if a job cannot run
      */
-    FittedCluster choose(
+    public FittedCluster choose(
             CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
         boolean choosesClients = options.leavesClientsOpen(context);
         List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
@@ -121,14 +121,14 @@ final class JobCluster extends CommandOptions {
         return files.get(0).withoutSecrets(text);
     }
 
-    static LoneMachine start(CliContext context, Topology topology) {
+    public static LoneMachine start(CliContext context, Topology topology) {
         return context.engine()
                 .get()
                 .loneMachine(topology.versions(topology.nomadServers().get(0)));
     }
 
     /** Fits a cluster to jobs, or checks them against the user's. */
-    Function<List<AdaptedJob>, FittedCluster> fit(CliContext context, TopologyOptions options, Topology base) {
+    public Function<List<AdaptedJob>, FittedCluster> fit(CliContext context, TopologyOptions options, Topology base) {
         String architecture = context.engine()
                 .get()
                 .imageArchitecture(base.versions(base.nomadServers().get(0)));
@@ -143,7 +143,7 @@ final class JobCluster extends CommandOptions {
     }
 
     /** Does nothing without {@code --save-topology}. Replaces only a file that it has written. */
-    void save(CliContext context, Topology topology, String job) {
+    public void save(CliContext context, Topology topology, String job) {
         if (saveTo == null) {
             return;
         }

@@ -28,7 +28,7 @@ import java.util.Optional;
  * Prints what happens in runs: a line for each step, check, fault and measurement. A wait is announced with its limit. A live terminal
  * shows the current step, which its result overwrites. Safe for use by several threads.
  */
-final class RunProgress implements ObservationListener {
+public final class RunProgress implements ObservationListener {
     private static final String CLEAR_LINE = "\r\u001b[K";
     /** A longer line would wrap, and could not be overwritten. */
     private static final int LIVE_WIDTH = 79;
@@ -39,7 +39,7 @@ final class RunProgress implements ObservationListener {
 
     private volatile boolean silent;
 
-    RunProgress(Terminal terminal) {
+    public RunProgress(Terminal terminal) {
         this.terminal = terminal;
     }
 
@@ -49,7 +49,7 @@ final class RunProgress implements ObservationListener {
     }
 
     /** For one of several runs at once. Their lines begin with a label, and none is overwritten. */
-    ObservationListener labelled(String label) {
+    public ObservationListener labelled(String label) {
         return seen -> seen(label, seen, false);
     }
 
@@ -83,7 +83,7 @@ final class RunProgress implements ObservationListener {
     }
 
     /** Prints a line between two steps. */
-    synchronized void say(String line) {
+    public synchronized void say(String line) {
         currentSteps.clear();
         print(line);
     }

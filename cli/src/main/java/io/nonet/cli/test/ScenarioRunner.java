@@ -56,7 +56,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * @param topologies the clusters to launch, or the existing one, by the scenario's name; without one, a scenario has that of its annotation
  * @param tags for scenarios of which only some tests run: the JUnit tag of these tests, by the scenario's name
  */
-record ScenarioRunner(
+public record ScenarioRunner(
         CliContext context,
         List<ScenarioDescription> scenarios,
         int repeat,
@@ -78,7 +78,7 @@ record ScenarioRunner(
      * Writes the reports of all runs. Returns the path of the only report, or of the index page if there are several. If they cannot be
      * written, prints a message and returns nothing: the results are valid without them.
      */
-    static Optional<Path> report(CliContext context, String title, List<Path> folders) {
+    public static Optional<Path> report(CliContext context, String title, List<Path> folders) {
         try {
             List<Path> files =
                     folders.stream().map(run -> run.resolve("run.json")).toList();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  * The options of all commands that run scenarios: the cluster, the seed, and what a user's job needs besides its file. The JUnit extension
  * and the scenarios read them from system properties.
  */
-final class ScenarioSettings extends CommandOptions {
+public final class ScenarioSettings extends CommandOptions {
     /** The only scenario with the option {@code --job}. */
     static final String OWN_JOB = "own-job";
 
@@ -132,15 +132,15 @@ final class ScenarioSettings extends CommandOptions {
     private final VaultAndMeshOptions vaultAndMesh = new VaultAndMeshOptions();
 
     /** The existing cluster; empty if new ones are launched. */
-    Optional<String> cluster() {
+    public Optional<String> cluster() {
         return Optional.ofNullable(cluster).map(ClusterCommand::requireValid);
     }
 
-    boolean hasStandIns() {
+    public boolean hasStandIns() {
         return standIns;
     }
 
-    Optional<Long> seed() {
+    public Optional<Long> seed() {
         return Optional.ofNullable(seed);
     }
 
@@ -169,7 +169,7 @@ final class ScenarioSettings extends CommandOptions {
     }
 
     /** {@link RunProgress} prints them already. */
-    static void logNoFailures() {
+    public static void logNoFailures() {
         System.setProperty("org.slf4j.simpleLogger.log.io.nonet.junit.TestRun", "error");
     }
 
@@ -219,12 +219,12 @@ final class ScenarioSettings extends CommandOptions {
     }
 
     /** A job file with these options. */
-    JobFile applyTo(JobFile file) {
+    public JobFile applyTo(JobFile file) {
         return JobSettings.apply(of(Path.of("")).properties(), file);
     }
 
     /** The options for a job as words of a command line, without values that may be secret. */
-    List<String> jobOptions() {
+    public List<String> jobOptions() {
         return of(Path.of("")).words().stream().skip(1).toList();
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Ends tests in good order if this process is told to end. */
-final class TestInterrupt {
+public final class TestInterrupt {
     /** The time that an interrupted test has to undo its changes to an existing cluster. */
     private static final long UNDO_SECONDS = 30;
     /** The same on a launched cluster. It is removed anyway, so the test only has to stop creating things first. */
@@ -24,7 +24,7 @@ final class TestInterrupt {
      *
      * @param cluster the existing cluster that they run on; empty if they launch new ones
      */
-    static <T> T guard(CliContext context, Optional<String> cluster, RunProgress progress, Supplier<T> tests) {
+    public static <T> T guard(CliContext context, Optional<String> cluster, RunProgress progress, Supplier<T> tests) {
         Thread thread = Thread.currentThread();
         CountDownLatch ended = new CountDownLatch(1);
         try (InterruptHandler handler =

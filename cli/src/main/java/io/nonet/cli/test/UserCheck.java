@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The shell command of the option {@code --check}. It is connected to a cluster as by {@code nonet env}, and has no input. */
-final class UserCheck implements JobCheck {
+public final class UserCheck implements JobCheck {
     private static final int LONGEST_OUTPUT = 300;
 
     private final CliContext context;
     private final String command;
     private @Nullable List<Path> programs;
 
-    UserCheck(CliContext context, String command) {
+    public UserCheck(CliContext context, String command) {
         this.context = context;
         this.command = command;
     }

@@ -1,4 +1,4 @@
-/** Commands that test clusters and jobs, judge histories, and write reports: {@code nonet scenario}, {@code nonet torture} and the like. */
+/** Commands that test clusters, judge histories, and write reports: {@code nonet scenario}, {@code nonet torture} and the like. */
 @NullMarked
 package io.nonet.cli.test;
 

@@ -74,7 +74,11 @@ public final class RoundJson {
                 MAPPER.convertValue(withTexts(MAPPER.valueToTree(round), hide), new TypeReference<>() {}));
     }
 
-    /** @throws IllegalArgumentException if it is no round */
+    /**
+     * The round that a run has kept.
+     *
+     * @throws IllegalArgumentException if it is no round
+     */
     public static RoundRecord read(RoundRecorded recorded) {
         return MAPPER.convertValue(recorded.round(), RoundRecord.class);
     }

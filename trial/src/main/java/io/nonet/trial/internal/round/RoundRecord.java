@@ -36,7 +36,11 @@ public record RoundRecord(
         jobs = List.copyOf(jobs);
     }
 
-    /** @param stillFailing how the requests failed at the end; empty if they succeeded again */
+    /**
+     * The requests of one probe.
+     *
+     * @param stillFailing how the requests failed at the end; empty if they succeeded again
+     */
     public record Traffic(Requests requests, Optional<String> stillFailing) {
         public ServiceProbe probe() {
             return requests.probe();

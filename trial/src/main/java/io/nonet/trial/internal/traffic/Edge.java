@@ -84,7 +84,11 @@ public final class Edge implements AutoCloseable {
                                 + (isTraefik ? "traefik --configFile traefik.yaml" : "fabio -cfg fabio.properties")));
     }
 
-    /** @throws JobFileException if no service would get its requests through it */
+    /**
+     * Checks that a balancer has something to do.
+     *
+     * @throws JobFileException if no service would get its requests through it
+     */
     public static void requireTags(Balancer balancer, List<ServiceProbe> probes) {
         if (probes.stream().noneMatch(probe -> hasRoute(balancer, probe))) {
             throw new JobFileException(

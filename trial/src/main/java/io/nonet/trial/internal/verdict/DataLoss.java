@@ -128,7 +128,11 @@ public record DataLoss(
                 .toList();
     }
 
-    /** @param atStart the instance's disk when it was first seen healthy */
+    /**
+     * Whether a file counts as data.
+     *
+     * @param atStart the instance's disk when it was first seen healthy
+     */
     public static boolean isData(File file, Disk atStart) {
         if (isOfAProcess(file) || isDisposable(file)) {
             return false;
@@ -195,7 +199,11 @@ public record DataLoss(
                 : Optional.of(false);
     }
 
-    /** @param checkPassed whether the user's check passed afterwards: the job may get its data back in a way that only that can see */
+    /**
+     * What the loss means for a group.
+     *
+     * @param checkPassed whether the user's check passed afterwards: the job may get its data back in a way that only that can see
+     */
     public List<Finding> findings(Group group, boolean checkPassed) {
         List<Finding> findings = new ArrayList<>();
         if (!data.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -1,4 +1,4 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,9 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.test.RunProgress;
+import io.nonet.cli.test.TestInterrupt;
 import io.nonet.cluster.Parallel;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;

@@ -1,10 +1,12 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cli.test.JobCluster;
+import io.nonet.cli.test.ScenarioSettings;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LoneMachine;
 import io.nonet.junit.Story;

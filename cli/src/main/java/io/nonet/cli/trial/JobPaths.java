@@ -1,4 +1,4 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.command.Terminal;

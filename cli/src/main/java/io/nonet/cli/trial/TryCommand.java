@@ -1,4 +1,4 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
@@ -6,7 +6,11 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.TopologyOptions;
-import io.nonet.cli.test.TrialRunner.Ended;
+import io.nonet.cli.test.JobCluster;
+import io.nonet.cli.test.ScenarioRunner;
+import io.nonet.cli.test.ScenarioSettings;
+import io.nonet.cli.test.UserCheck;
+import io.nonet.cli.trial.TrialRunner.Ended;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
