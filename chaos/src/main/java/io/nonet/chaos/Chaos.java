@@ -246,8 +246,12 @@ public class Chaos {
                 .toList();
         return Parallel.map(onNodes, active -> {
             if (!(active.fault() instanceof NodeFault)) {
-                Optional<String> lacking = new TaskTraffic(cluster).lacking(active.id());
-                return new Drift(active, lacking.orElse("the clients"), lacking.isPresent(), Optional.empty());
+                return new TaskTraffic(cluster)
+                        .losses(active.id()).entrySet().stream()
+                                .map(loss -> new Drift(
+                                        active, loss.getKey(), true, Optional.empty(), Optional.of(loss.getValue())))
+                                .findFirst()
+                                .orElseGet(() -> new Drift(active, "the clients", false, Optional.empty()));
             }
             NodeMechanism mechanism = (NodeMechanism) mechanism(active);
             String node = mechanism.machine.node().name();

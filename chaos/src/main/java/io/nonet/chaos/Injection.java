@@ -93,13 +93,19 @@ public final class Injection implements AutoCloseable {
                 throw new FaultException("Cannot heal " + label() + ": " + e.getMessage(), e);
             }
             chaos.journal.remove(id());
-            return Optional.of(lost ? ENDED_EARLY : "healed");
+            return Optional.of(
+                    lost
+                            ? ENDED_EARLY
+                                    + mechanism
+                                            .whyLost()
+                                            .map(why -> " (" + why + ")")
+                                            .orElse("")
+                            : "healed");
         });
         healed = true;
         detail.ifPresent(how -> record(FaultStage.HEALED, how));
-        if (detail.equals(Optional.of(ENDED_EARLY))) {
-            LOG.warn("Fault {} {} was no longer in place: {}", id(), fault().description(), ENDED_EARLY);
-        }
+        detail.filter(how -> how.startsWith(ENDED_EARLY))
+                .ifPresent(how -> LOG.warn("Fault {} {} was no longer in place: {}", id(), fault().description(), how));
     }
 
     private boolean isLost() {
@@ -177,7 +183,7 @@ public final class Injection implements AutoCloseable {
 
     void record(FaultStage stage, String detail) {
         Optional<Boolean> endedEarly =
-                stage == FaultStage.HEALED ? Optional.of(detail.equals(ENDED_EARLY)) : Optional.empty();
+                stage == FaultStage.HEALED ? Optional.of(detail.startsWith(ENDED_EARLY)) : Optional.empty();
         chaos.cluster
                 .timeline()
                 .record(new Observation.Fault(

@@ -32,6 +32,11 @@ abstract class Mechanism {
      */
     abstract boolean isLost();
 
+    /** Once {@link #isLost} was true: where and why, if that is known. */
+    Optional<String> whyLost() {
+        return Optional.empty();
+    }
+
     /** Removes the fault. Safe to repeat, and after an injection that failed halfway. */
     abstract void heal();
 

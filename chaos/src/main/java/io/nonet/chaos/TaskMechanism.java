@@ -9,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ class TaskMechanism extends Mechanism {
 
     private final Supplier<TaskOrder> source;
     private @Nullable TaskOrder order;
+    private Optional<String> whyLost = Optional.empty();
 
     TaskMechanism(Cluster cluster, Supplier<TaskOrder> source) {
         this.traffic = new TaskTraffic(cluster);
@@ -70,7 +72,15 @@ class TaskMechanism extends Mechanism {
 
     @Override
     boolean isLost() {
-        return traffic.lacking(id).isPresent();
+        whyLost = traffic.losses(id).entrySet().stream()
+                .map(loss -> loss.getKey() + ": " + loss.getValue())
+                .findFirst();
+        return whyLost.isPresent();
+    }
+
+    @Override
+    Optional<String> whyLost() {
+        return whyLost;
     }
 
     @Override

@@ -152,6 +152,18 @@ class DriftTest {
                 .containsExactly(new Drift(active(off), "consul-2", false, Optional.empty()), inPlace(PAUSE));
     }
 
+    @Test
+    void serviceFaultIsLostWhereAClientGivesAReason() {
+        Fault fault = ServiceFault.isolate("db");
+        assertThat(drift(fault).lost()).isFalse();
+
+        String client = testing.cluster().topology().nomadClients().get(1).name();
+        testing.machine(client).prints("check", "nft refuses the rules");
+        assertThat(drift(fault))
+                .isEqualTo(
+                        new Drift(active(fault), client, true, Optional.empty(), Optional.of("nft refuses the rules")));
+    }
+
     private Drift drift(Fault fault) {
         return drifts(List.of(fault)).get(0);
     }

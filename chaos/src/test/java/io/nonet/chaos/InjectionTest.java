@@ -41,6 +41,25 @@ class InjectionTest {
     }
 
     @Test
+    void serviceFaultThatAClientDidNotFollowHasEndedEarlyForThatReason() {
+        TestingCluster testing = TestingCluster.in(folder);
+        Chaos chaos = Chaos.on(testing.cluster());
+        chaos.journal.write(
+                List.of(new ActiveFault("f1", ServiceFault.isolate("db"), Instant.EPOCH, Optional.of("seen"))));
+        String client = testing.cluster().topology().nomadClients().get(1).name();
+        testing.machine(client).prints("check", "nft refuses the rules");
+
+        chaos.injection("f1").orElseThrow().heal();
+
+        assertThat(testing.cluster().timeline().snapshot().values(Observation.Fault.class))
+                .singleElement()
+                .satisfies(fault -> {
+                    assertThat(fault.endedEarly()).contains(true);
+                    assertThat(fault.detail().orElseThrow()).contains(client, "nft refuses the rules");
+                });
+    }
+
+    @Test
     void faultThatThisRunHealedInAnotherWayIsRecordedOnce() {
         Cluster cluster = TestingCluster.in(folder).cluster();
         Chaos chaos = faults.on(cluster);

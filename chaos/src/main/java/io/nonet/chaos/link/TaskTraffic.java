@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,20 @@ public record TaskTraffic(Cluster cluster) {
     private static final String TOKEN = "nonet-task-traffic";
     private static final String WATCH = "watch";
     private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    /** The files of the scripts, each after those that it loads: a command may start while they are written. */
+    static final List<String> SCRIPTS = List.of("Rules.pm", "Tasks.pm", "Orders.pm", "call.pl", "main.pl");
+
+    /**
+     * How long a client may fail to follow the tasks: twice the 5 s in which its supervisor finds a new service. A round takes about half
+     * a second.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** Prints why an order is not in place. The scripts of earlier releases have neither {@code Orders.pm} nor the command. */
+    static final String CHECK = """
+            nft list counter ip nonet_tasks "$1" >/dev/null 2>&1 || exec echo its rules are gone
+            [ ! -e "$0Orders.pm" ] || perl "$0main.pl" check "$1" 2>&1 || echo its scripts fail""";
 
     /**
      * A call that a task has made to a port of a node.
@@ -57,7 +72,7 @@ public record TaskTraffic(Cluster cluster) {
     /** Gives machines the scripts, and with ACLs a token by which these read Nomad's services. */
     void install(List<Machine> machines) {
         List<MachineFile> files = new ArrayList<>();
-        for (String name : List.of("main.pl", "call.pl", "Rules.pm", "Tasks.pm")) {
+        for (String name : SCRIPTS) {
             try (InputStream script = TaskTraffic.class.getResourceAsStream("task-traffic/" + name)) {
                 files.add(new MachineFile(
                         FOLDER + name, new String(requireNonNull(script, name).readAllBytes(), UTF_8), 0600));
@@ -80,7 +95,8 @@ public record TaskTraffic(Cluster cluster) {
         ObjectNode order = Json.object()
                 .put("action", action)
                 .put("self", machine.address())
-                .put("subnet", subnet());
+                .put("subnet", subnet())
+                .put("patience", machine.hostSpeed().stretch(PATIENCE).toSeconds());
         order.putArray("calls");
         cluster.machines().stream().map(Machine::address).forEach(order.putArray("nodes")::add);
         cluster.machines().stream()
@@ -122,16 +138,25 @@ public record TaskTraffic(Cluster cluster) {
                         .isEmpty();
     }
 
-    /** The first client that is up, and does not have the rules of an order. */
+    /** The first of the clients that {@link #losses} names. */
     public Optional<String> lacking(String id) {
-        return Parallel.byItem(clients(), client -> client.exec(
-                                LIMIT, List.of("nft", "list", "counter", "ip", "nonet_tasks", id))
-                        .succeeded())
-                .entrySet()
-                .stream()
-                .filter(has -> !has.getValue())
-                .map(has -> has.getKey().node().name())
-                .findFirst();
+        return losses(id).keySet().stream().findFirst();
+    }
+
+    /**
+     * The clients that are up and do not carry out an order, by name, each with the reason. Such a client lacks the order's rules, has not
+     * followed the tasks for the last 10 s (longer on a slow host), or was once that late with a change of its rules.
+     */
+    public Map<String, String> losses(String id) {
+        Map<String, String> losses = new LinkedHashMap<>();
+        Parallel.byItem(
+                        clients(),
+                        client -> client.run(
+                                LIMIT, "cannot check the rules for its tasks", List.of("sh", "-c", CHECK, FOLDER, id)))
+                .forEach((client, output) -> output.lines()
+                        .findFirst()
+                        .ifPresent(reason -> losses.put(client.node().name(), reason)));
+        return losses;
     }
 
     /** The calls that tasks make while an action runs, on new and on open connections. */

@@ -84,7 +84,8 @@ public final class FaultsCommand extends ClusterCommand {
             String id = drift.fault().id();
             if (drift.lost()) {
                 String proof = drift.fault().proof().isPresent() ? ", so its proof is out of date" : "";
-                warnings.add(id + " is no longer in place on " + drift.node() + proof + ". Heal " + id + ".");
+                String reason = drift.reason().map(why -> " (" + why + ")").orElse("");
+                warnings.add(id + " is no longer in place on " + drift.node() + reason + proof + ". Heal " + id + ".");
             }
             drift.unasked()
                     .ifPresent(why -> warnings.add(

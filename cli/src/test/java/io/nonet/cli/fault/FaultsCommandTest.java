@@ -49,6 +49,16 @@ class FaultsCommandTest {
     }
 
     @Test
+    void warningGivesTheReason() {
+        Drift drift = new Drift(OFF, "consul-2", true, Optional.empty(), Optional.of("its rules are gone"));
+
+        assertThat(FaultsCommand.warnings(List.of(), List.of(drift)))
+                .singleElement()
+                .asString()
+                .contains("its rules are gone");
+    }
+
+    @Test
     void warnsOfNoProofThatNeverExisted() {
         ActiveFault unproved = new ActiveFault("f3", OFF.fault(), Instant.EPOCH, Optional.empty());
 

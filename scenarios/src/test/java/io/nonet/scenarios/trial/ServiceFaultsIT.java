@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Drift;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.FullClientDisk;
 import io.nonet.chaos.Injection;
@@ -42,12 +43,41 @@ record ServiceFaultsIT(Cluster cluster) {
             }
             cut.awaitEffect();
             assertThat(answers("shop-web")).containsOnly("alone");
+            assertThat(drift().reason()).isEmpty();
             cut.heal();
             cut.requireMetTraffic();
         }
         assertThat(answers("shop-web")).containsOnly("db");
         await(() -> assertThat(onClients("nft list tables; ls /etc/service; pgrep -a perl"))
                 .noneMatch(text -> text.contains("task")));
+    }
+
+    @Test
+    void aFaultIsLostWhileItsFollowerHangs() {
+        start();
+        try (Injection cut = Chaos.on(cluster).inject(ServiceFault.isolate("shop-db"))) {
+            cut.awaitEffect();
+            try {
+                await(() -> {
+                    signalFollowers("STOP");
+                    assertThat(drift().reason().orElse("")).contains("task-traffic");
+                });
+            } finally {
+                signalFollowers("CONT");
+            }
+            await(() -> assertThat(drift().lost()).isFalse());
+        }
+    }
+
+    /** A client's follower has its lock file open, and so has one that waits to take over. */
+    private void signalFollowers(String signal) {
+        onClients("kill -" + signal
+                + " $(find /proc/[0-9]*/fd -lname /var/lib/nonet-task-traffic/follower | cut -d / -f 3)");
+    }
+
+    private Drift drift() {
+        Chaos chaos = Chaos.on(cluster);
+        return chaos.drifts(chaos.active()).get(0);
     }
 
     @Test

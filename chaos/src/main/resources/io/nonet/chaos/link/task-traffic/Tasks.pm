@@ -10,6 +10,9 @@ my $GROUPS = $HAS_V2 ? '/sys/fs/cgroup' : '/run/nonet-cgroup2';
 sub content { open my $file, '<', shift or return ''; local $/; return <$file> // '' }
 sub put { open my $file, '>', shift or return; print $file @_; return close $file }
 
+# A text that changes when this machine starts. A container keeps its kernel, but has a new first process.
+sub boot { return content('/proc/sys/kernel/random/boot_id') . ((split ' ', content('/proc/1/stat') =~ s/.*\)//sr)[19] // '') }
+
 # The processes of each allocation: all below its executors, and below the runners of its containers.
 sub processes {
     my (%children, %found);

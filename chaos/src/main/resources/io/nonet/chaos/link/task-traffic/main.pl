@@ -4,6 +4,7 @@
 #   remove ID            ends it, and prints how many packets of callers it has met
 #   keep ID…             ends all others, and prints their ids
 #   probe ORDER WORD…    runs call.pl with these words where the order's callers are, and prints each line after the caller
+#   check ID             prints why an order has not kept up with the tasks; nothing if it has
 #   calls                prints "MARK ADDRESS:PORT" for each call that an order has watched
 #   follow               repeats the work until no order and no proxy is left
 use strict;
@@ -13,6 +14,7 @@ use JSON::PP;
 # The modules FindBin and lib would take a third of this script's time to start.
 my $Bin;
 BEGIN { unshift @INC, $Bin = __FILE__ =~ s{/[^/]*$}{}r }
+use Orders;
 use Rules;
 use Tasks;
 
@@ -21,50 +23,40 @@ my $RETRIES = '/proc/sys/net/ipv4/tcp_syn_retries';
 my $JSON = JSON::PP->new->canonical;
 my $state;
 
+sub now { return time }
+sub saved_state { return decode_json(Tasks::content("$Bin/state") || '{"orders": {}}') }
+
 sub locked {
     open my $lock, '>', "$Bin/lock" or die "lock: $!\n";
     flock $lock, LOCK_EX;
-    $state = decode_json(Tasks::content("$Bin/state") || '{"orders": {}}');
-    my $done = eval { shift->(); 1 };
-    Tasks::put("$Bin/state.new", $JSON->encode($state)) and rename "$Bin/state.new", "$Bin/state";
-    $done or die $@;
+    $state = saved_state();
+    my $error = eval { shift->(); 1 } ? '' : $@;
+    Tasks::put("$Bin/state.new", $JSON->encode($state)) and rename "$Bin/state.new", "$Bin/state" or $error ||= "state: $!\n";
+    die $error if $error;
+}
+
+# The text at each address of the node's agents; empty if there is no answer.
+sub fetch {
+    my $seconds = shift;
+    open my $curl, '-|', qw(curl -sfg --max-time), $seconds,
+        qw(--cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem),
+        '--write-out', "\036", (-e "$Bin/token" ? ('--header', "\@$Bin/token") : ()), @_ or die "curl: $!\n";
+    return split /\036/, do { local $/; <$curl> }, -1;
 }
 
 # The allocations and instances that the node's agents list at each address of these orders, if they answer.
 sub ask {
-    my %urls = map { $_ => 1 } map { @{ $_->{urls} // [] } } map { @$_{qw(from to)} } map { @{ $_->{calls} } } @_;
-    my @urls = sort keys %urls or return;
-    open my $curl, '-|',
-        qw(curl -sfg --max-time 1 --cacert /etc/nonet/tls/ca.pem --cert /etc/nonet/tls/node.pem --key /etc/nonet/tls/node-key.pem),
-        '--write-out', "\036", (-e "$Bin/token" ? ('--header', "\@$Bin/token") : ()), @urls or die "curl: $!\n";
-    my @texts = split /\036/, do { local $/; <$curl> }, -1;
-    my %answers;
-    for my $url (@urls) {
-        my $text = shift @texts or next;
-        my $list = eval { decode_json($text) // [] } or next;
-        $answers{$url} = [map {
-            [(($_->{AllocID} // $_->{ServiceID} // $_->{ID}) =~ /($Tasks::ID)/)[0] // '', $_->{ServiceAddress} || $_->{Address} || '', $_->{ServicePort} // $_->{Port}]
-        } @$list];
-    }
-    return %answers;
+    my @urls = Orders::urls(@_) or return;
+    # A second for each, and more on a slow host.
+    my @texts = fetch(int(($_[0]{patience} // 10) / 10), @urls);
+    return map { $_ => scalar Orders::listed(shift @texts) } @urls;
 }
 
-# Gives each call of an order its callers on this node, and its instances. What was listed once stays for as long as it may run.
-sub resolve {
-    my ($order, $tasks, $answers) = @_;
-    my %nodes = map { $_ => 1 } @{ $order->{nodes} };
-    for my $call (@{ $order->{calls} }) {
-        my %listed;
-        for my $side (qw(from to)) {
-            $listed{$side} = [map { @{ $order->{answers}{$_} = $answers->{$_} // $order->{answers}{$_} // [] } } @{ $call->{$side}{urls} // [] }];
-        }
-        my %callers = map { $_ => 1 } @{ $call->{callers} // [] }, map { $_->[0] } @{ $listed{from} };
-        $call->{callers} = [sort grep { $tasks->{$_} } keys %callers];
-        my $seen = $call->{seen} //= { map { $_ => time } grep { $nodes{s/:.*//r} } @{ $call->{known} // [] } };
-        $seen->{"$_->[1]:$_->[2]"} = time for grep { $nodes{ $_->[1] } && $_->[2] } @{ $listed{to} };
-        # An instance answers for its shutdown_delay after it has left the list.
-        $call->{instances} = [sort grep { time - $seen->{$_} < 30 } keys %$seen];
-    }
+sub load {
+    local $SIG{PIPE} = 'IGNORE';
+    open my $nft, '|-', "exec nft -f - 2>$Bin/refusal" or die "nft: $!\n";
+    print $nft @_;
+    close $nft or die 'nft refuses the rules: ' . Tasks::content("$Bin/refusal") . "\n";
 }
 
 sub toxiproxy {
@@ -106,15 +98,13 @@ sub converge {
     my $tasks = %$orders ? Tasks::all() : {};
     $tasks->{$_}{older} = $state->{older}{$_} //= [Tasks::older_connections(@{ $tasks->{$_}{shared} })] for keys %$tasks;
     delete $state->{older} unless %$orders;
-    resolve($_, $tasks, $answers) for values %$orders;
+    Orders::resolve($_, $tasks, $answers, now()) for values %$orders;
     my $proxies = converge_proxies();
     my $rules = %$orders ? Rules::table($orders, $tasks, $proxies) : "table $Rules::TABLE\ndelete table $Rules::TABLE\n";
     # A task that restarts gets a new group of the old name.
     $rules .= '# ' . join(' ', sort map { (stat)[1] // () } map { keys %{ $_->{groups} } } values %$tasks) . "\n";
     if ($is_forced || $rules ne ($state->{rules} // '')) {
-        open my $nft, '|-', qw(nft -f -) or die "nft: $!\n";
-        print $nft $rules;
-        close $nft or die "nft refuses the rules\n";
+        load($rules);
         $state->{rules} = $rules;
     }
     # A node gives a connection up after 3 s, for its links. That would be a time-out which its tasks do not have elsewhere.
@@ -146,7 +136,7 @@ sub places {
 sub probe {
     my ($order, @words) = @_;
     my $tasks = Tasks::all();
-    resolve($order, $tasks, { ask($order) });
+    Orders::resolve($order, $tasks, { ask($order) }, now());
     my @running;
     for my $call (@{ $order->{calls} }, { from => {}, instances => $order->{peers} // [] }) {
         my %places = places($order, $call, $tasks);
@@ -161,51 +151,81 @@ sub probe {
     for my $one (@running) { print "$one->[0] $_" for readline $one->[1] }
 }
 
+# One round of the follower. Its errors go into the orders, where "check" finds them. Returns whether work is left.
+sub round {
+    my ($is_first) = @_;
+    my %answers;
+    my $error = eval { %answers = ask(values %{ saved_state()->{orders} }); 1 } ? '' : $@;
+    my $goes_on;
+    locked(sub {
+        my ($rules, $boot) = ($state->{rules} // '', Tasks::boot());
+        eval { converge(\%answers, $is_first); 1 } or $error = $@;
+        for my $order (values %{ $state->{orders} }) {
+            # No calls were missed while the machine was off.
+            @$order{qw(boot followed)} = ($boot, now()) if ($order->{boot} // '') ne $boot;
+            Orders::note_round($order, now(), error => $error =~ s/\n.*//sr, answers => \%answers, changed => $rules ne ($state->{rules} // ''));
+        }
+        $goes_on = $error || %{ $state->{orders} } || $state->{hasProxies} or remove_follower();
+    });
+    return $goes_on;
+}
+
 sub follow {
     open my $alone, '>', "$Bin/follower" or die "follower: $!\n";
     flock $alone, LOCK_EX;
-    # The first round loads the rules in any case, since the machine may have been off.
-    for (my ($is_first, $goes_on) = (1, 1); $goes_on; $is_first = 0) {
-        my %answers = ask(values %{ $state->{orders} // {} });
-        eval {
-            locked(sub {
-                converge(\%answers, $is_first);
-                $goes_on = %{ $state->{orders} } || $state->{hasProxies} or system 'rm', '-rf', $SERVICE;
-            });
-        };
-        select undef, undef, undef, !$goes_on ? 0 : %{ $state->{orders} } ? 0.5 : 1;
+    # The first round loads the rules in any case, since the machine may have been off. If a round dies, the supervisor starts again.
+    for (my $is_first = 1; round($is_first); $is_first = 0) {
+        select undef, undef, undef, %{ $state->{orders} } ? 0.5 : 1;
     }
 }
 
-my ($command, @words) = @ARGV;
-if ($command eq 'apply') {
-    my $order = decode_json($words[1]);
-    my %answers = ask($order);
-    locked(sub {
-        $state->{orders}{ $words[0] } = $order;
-        enforce(\%answers);
-        # The supervisor starts it after a reboot, but would take seconds to see it now. Its first round can wait like the others.
-        mkdir $SERVICE or return;
-        Tasks::put("$SERVICE/run", "#!/bin/sh\nexec perl $Bin/main.pl follow 2>/dev/null\n") and chmod 0755, "$SERVICE/run";
-        system "setsid --fork sh -c 'sleep 0.5; exec $SERVICE/run' </dev/null >/dev/null 2>&1";
-    });
-} elsif ($command eq 'remove') {
-    locked(sub {
-        print `nft list counter $Rules::TABLE $words[0] 2>&1` =~ /packets (\d+)/ ? "$1\n" : '';
-        delete $state->{orders}{ $words[0] };
-        enforce({});
-    });
-} elsif ($command eq 'keep') {
-    my %kept = map { $_ => 1 } @words;
-    locked(sub {
-        delete $state->{orders}{$_} and print "$_\n" for grep { !$kept{$_} } keys %{ $state->{orders} };
-        enforce({});
-    });
-} elsif ($command eq 'calls') {
-    my $calls = `nft -nn list set $Rules::TABLE calls`;
-    printf "%07x %s:%d\n", hex($1) - 16, $2, $3 while $calls =~ /(0x\w+) \. (\S+) \. (\d+)/g;
-} elsif ($command eq 'probe') {
-    probe(decode_json(shift @words), @words);
-} else {
-    follow();
+# The supervisor starts it after a reboot, but would take seconds to see it now. Its first round can wait like the others.
+sub start_follower {
+    mkdir $SERVICE or return;
+    Tasks::put("$SERVICE/run", "#!/bin/sh\nexec perl $Bin/main.pl follow\n") and chmod 0755, "$SERVICE/run";
+    system "setsid --fork sh -c 'sleep 0.5; exec $SERVICE/run' </dev/null >/dev/null 2>&1";
 }
+
+sub remove_follower { system 'rm', '-rf', $SERVICE }
+
+sub main {
+    my ($command, @words) = @_;
+    if ($command eq 'apply') {
+        my $order = decode_json($words[1]);
+        my %answers = ask($order);
+        locked(sub {
+            $state->{orders}{ $words[0] } = { %$order, boot => Tasks::boot(), followed => now() };
+            enforce(\%answers);
+            start_follower();
+        });
+    } elsif ($command eq 'remove') {
+        locked(sub {
+            print `nft list counter $Rules::TABLE $words[0] 2>&1` =~ /packets (\d+)/ ? "$1\n" : '';
+            delete $state->{orders}{ $words[0] };
+            enforce({});
+        });
+    } elsif ($command eq 'keep') {
+        my %kept = map { $_ => 1 } @words;
+        locked(sub {
+            delete $state->{orders}{$_} and print "$_\n" for grep { !$kept{$_} } keys %{ $state->{orders} };
+            enforce({});
+        });
+    } elsif ($command eq 'check') {
+        # Without the lock, which a follower that hangs would hold.
+        my $order = saved_state()->{orders}{ $words[0] };
+        print "$_\n" for $order ? $order->{missed} // Orders::behind($order, now()) // () : 'it no longer has the order';
+    } elsif ($command eq 'calls') {
+        my $calls = `nft -nn list set $Rules::TABLE calls`;
+        printf "%07x %s:%d\n", hex($1) - 16, $2, $3 while $calls =~ /(0x\w+) \. (\S+) \. (\d+)/g;
+    } elsif ($command eq 'probe') {
+        probe(decode_json(shift @words), @words);
+    } elsif ($command eq 'follow') {
+        follow();
+    } else {
+        die "There is no command $command\n";
+    }
+}
+
+# Tests load this file, and replace the functions that touch the machine.
+main(@ARGV) unless caller;
+1;
