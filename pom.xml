@@ -473,6 +473,37 @@
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Tests do not inherit the caller's NONET_… and NOMAD_VAR_… variables. Those on clusters keep the ones
+                             that say where programs come from, and the options for real droplets. Surefire takes neither a
+                             pattern nor an empty name, so this lists the names, beginning with one that nobody sets. Failsafe
+                             replaces NONET_ENVOY_IMAGE, and would drop its own value if that name were listed. -->
+                        <id>hide-variables</id>
+                        <phase>process-test-classes</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target>
+                                <property name="listVariables" value='BEGIN { printf "NONET_"; for (name in ENVIRON) if (name ~ /^(NONET|NOMAD_VAR)_/ &amp;&amp; name !~ kept) printf ",%s", name }' />
+                                <exec executable="awk" outputproperty="surefire.excludedEnvironmentVariables" failonerror="true">
+                                    <arg line="-v kept=^$" />
+                                    <arg value="${listVariables}" />
+                                </exec>
+                                <exec executable="awk" outputproperty="failsafe.excludedEnvironmentVariables" failonerror="true">
+                                    <arg line="-v kept=^NONET_(CACHE|OFFICIAL|.*_URL|UP_OPTIONS|ENVOY_IMAGE)$" />
+                                    <arg value="${listVariables}" />
+                                </exec>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.1</version>
                 <configuration>

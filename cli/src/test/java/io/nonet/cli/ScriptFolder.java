@@ -83,7 +83,7 @@ record ScriptFolder(Path path) {
     }
 
     /**
-     * Runs a script; returns its exit code. The script has its own session, so that its Ctrl-C does not reach this process, and does not
+     * Runs a script, which inherits no variables; returns its exit code. The script has its own session, so that its Ctrl-C does not reach this process, and does not
      * ignore Ctrl-C even if this process does.
      */
     int run(Map<String, String> environment, String script, String... arguments)
@@ -98,7 +98,7 @@ record ScriptFolder(Path path) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(path.resolve("said").toFile());
-        builder.environment().keySet().removeAll(List.of("DOCKER_HOST", "JAVA_HOME", "CC"));
+        builder.environment().clear();
         builder.environment().put("PATH", path.resolve("bin").toString());
         builder.environment().put("HOME", path.toString());
         builder.environment().put("CALLS", path.resolve("calls").toString());
