@@ -11,6 +11,7 @@ choose() {
         || missing "--binaries: there is neither a file $binaries/consul nor $binaries/nomad" "name the folder that holds one of them, or both"
     consul=$(choose_version consul "$consul_version" "$CONSUL_VERSION")
     nomad=$(choose_version nomad "$nomad_version" "$NOMAD_VERSION")
+    # shellcheck disable=SC2034 # images/build reads it
     chosen=$(machine "$consul" "$nomad")
 }
 
@@ -137,6 +138,7 @@ release() {
 require_release() {
     local versions
     get "$hashicorp_url/$1/index.json" || return 0
+    # shellcheck disable=SC2020 # each of the two characters ends a line
     versions=$(tr ',{' '\n\n' <"$work/index.json" | awk -F '"' '$2 == "version" { print $4 }' | sort -u)
     case $'\n'$versions$'\n' in *$'\n'"$2"$'\n'*) return 0 ;; esac
     missing "there is no release $1 $2" "choose one that there is, such as $(nearest "$2" <<<"$versions")"

@@ -17,6 +17,7 @@ add_vault() {
     local own="" version
     case $vault in /*) own=$vault && ask_version vault "$own" && choose_vault ;; esac
     if has vault "$vault_image"; then return; fi
+    # shellcheck disable=SC2034 # add_agent counts its progress with ready and expected
     version=${vault_image#*:} files=$work/vault-image ready=0 expected=1
     say "adding Vault $version: seconds, or up to ten minutes to build it from source"
     add_agent vault "$version" "$own"

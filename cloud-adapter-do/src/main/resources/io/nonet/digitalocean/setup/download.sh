@@ -2,6 +2,7 @@
 #
 # $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
 # $6 Vault's version or empty
+# shellcheck shell=sh
 set -e
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

@@ -1,4 +1,5 @@
 # Waits until the first boot is finished, and prevents automatic package upgrades from then on.
+# shellcheck shell=sh
 if [ -d /run/systemd/system ]; then
     systemctl --quiet mask --now apt-daily.timer apt-daily-upgrade.timer || exit 1
 fi

@@ -1,4 +1,5 @@
 # Creates the machine's user and folders, and unpacks its files from a tar archive on standard input. Safe to repeat.
+# shellcheck shell=sh
 id toxiproxy >/dev/null 2>&1 || useradd --system --no-create-home --shell /usr/sbin/nologin toxiproxy || exit 1
 # Remove the services that Debian's runit package supervises.
 [ -d /etc/nonet ] || rm -rf /etc/runit/runsvdir /etc/service || exit 1

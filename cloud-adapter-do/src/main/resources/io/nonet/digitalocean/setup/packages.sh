@@ -1,4 +1,5 @@
 # Installs the given packages, if they are missing, without starting their services.
+# shellcheck shell=sh
 trap 'rm -f /usr/sbin/policy-rc.d "$errors"' EXIT
 errors=$(mktemp) || exit 1
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C

@@ -1,4 +1,5 @@
 # Starts the machine's services, now and at each boot. Safe to repeat.
+# shellcheck shell=sh
 if [ -d /run/systemd/system ]; then
     systemctl daemon-reload && exec systemctl --quiet enable --now nonet.service
 fi
