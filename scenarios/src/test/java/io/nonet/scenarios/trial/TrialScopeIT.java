@@ -99,6 +99,17 @@ class TrialScopeIT {
     }
 
     @Test
+    void aFaultThatEndsBeforeItsTimeShowsNothing(Cluster cluster) {
+        TrialResult result = Trial.of(job("web", 2).file())
+                .against(Disturbance.LOST_CONSUL_AGENT)
+                .check(moment -> cluster.topology().nomadClients().forEach(client -> cluster.machine(client).services().start(Service.CONSUL)))
+                .run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(result.findings("not-shown")).hasSize(1);
+    }
+
+    @Test
     void aCleanUpThatFailsLeavesTheVerdictAsItIs(Cluster cluster) {
         JobFile file = job("web", 2).file();
         Machine client = cluster.machine(cluster.topology().nomadClients().get(0));

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.observe.Observation;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck.Moment;
 import io.nonet.topology.NodeSpec;
@@ -156,6 +157,11 @@ final class Round {
         String why = unhealthy.isEmpty() && !stage.notes.hasFailure() ? "" : ", since a job had failed before";
         left.forEach((group, things) ->
                 stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why));
+        cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()
+                .filter(fault -> fault.nanos() > stage.begin && fault.observation().endedEarly().orElse(false))
+                .findFirst()
+                .ifPresent(fault -> jobs.all.forEach(job ->
+                        stage.notes.notShown(job, "the fault " + fault.observation().id() + " ended before Nonet healed it")));
     }
 
     private List<GroupRecord> groups(

@@ -1,5 +1,6 @@
 # ALLOCATION TASK ADDRESS PORT tcp|http|https HOST: calls a port of Envoy from the network of a task. Fails if the connection is
 # refused or closed. For HTTP it prints the beginning of the answer.
+# shellcheck shell=bash
 environment=$(grep -lszxF "NOMAD_ALLOC_ID=$1" /proc/[0-9]*/environ | xargs -r grep -lszxF "NOMAD_TASK_NAME=$2" | head -n 1)
 inside=(nsenter "--net=${environment%environ}ns/net")
 if [ "$5" = tcp ]; then
