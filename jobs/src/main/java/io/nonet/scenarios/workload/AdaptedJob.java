@@ -6,13 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobSecrets;
 import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.scenarios.workload.internal.StandIns;
-import io.nonet.scenarios.workload.internal.TemplateData;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 unset.stream().map(name -> "the variable " + name).toList());
         madeUp.addAll(missingData());
         madeUp.addAll(standIns.changes);
-        TemplateData data = TemplateData.of(standIns.spec);
+        TemplateData data = JobModel.of(standIns.spec).templateData();
         JobNeeds given = file.needs();
         // Templates may parse these values, and this is JSON and YAML.
         missingPrefixes(data).forEach(prefix -> data.keys.put(data.prefixes.get(prefix), "{}"));
@@ -178,7 +179,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
 
     /** The keys and variables that its templates wait for, and what a dispatch requires, unless they were given. */
     public List<String> missingData() {
-        TemplateData data = TemplateData.of(spec);
+        TemplateData data = JobModel.of(spec).templateData();
         JobNeeds needs = file.needs();
         return Stream.of(
                         data.keys.keySet().stream()

@@ -4,11 +4,12 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.scenarios.workload.internal.Privileges;
-import io.nonet.scenarios.workload.internal.SecretRead;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -60,8 +61,9 @@ final class Obstacles {
                         }
                     });
         }
-        for (JsonNode task : JobParts.tasks(job.spec())) {
-            ofTask(task, topology).forEach(obstacle -> found.add("task " + text(task, "Name") + " " + obstacle));
+        for (TaskBlock task : JobModel.of(job.spec()).tasks()) {
+            ofTask(task, job.spec().json().at(task.origin().pointer()), topology)
+                    .forEach(obstacle -> found.add("task " + task.name() + " " + obstacle));
         }
         if (!found.isEmpty()) {
             TemplateLanguage.doubt(job.spec()).ifPresent(doubt -> found.add("this may not be " + doubt));
@@ -78,7 +80,7 @@ final class Obstacles {
                 + ". Set it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME.";
     }
 
-    private static List<String> ofTask(JsonNode task, Topology topology) {
+    private static List<String> ofTask(TaskBlock block, JsonNode task, Topology topology) {
         List<String> found = new ArrayList<>();
         String driver = text(task, "Driver");
         Set<String> drivers = topology.nomadClients().stream()
@@ -90,7 +92,7 @@ final class Obstacles {
                     + ". --stand-ins tests the file without it");
         }
         if (!task.hasNonNull("Vault")) {
-            SecretRead.of(task).stream()
+            block.secretReads().stream()
                     .filter(read -> read.isCertain && !read.path.matches(".*/(cert/ca(_chain)?|issuer/[^/]+/json)"))
                     .findFirst()
                     .ifPresent(read -> found.add(

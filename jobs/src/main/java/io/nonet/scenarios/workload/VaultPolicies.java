@@ -10,10 +10,12 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.scenarios.workload.internal.Engines;
 import io.nonet.scenarios.workload.internal.Engines.Secret;
 import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.SecretRead;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
@@ -91,12 +93,10 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
     List<String> provide(JobSpec spec) {
         texts.forEach(vault()::putPolicy);
         List<String> denied = new ArrayList<>();
-        for (JsonNode group : JobParts.groups(spec)) {
-            group.path("Tasks")
-                    .valueStream()
-                    .filter(task -> task.hasNonNull("Vault"))
-                    .forEach(task -> denied.addAll(provide(task, SecretRead.of(spec, group, task))));
-        }
+        JobModel.of(spec).tasks().stream()
+                .filter(TaskBlock::usesVault)
+                .forEach(task ->
+                        denied.addAll(provide(spec.json().at(task.origin().pointer()), task.secretReads())));
         return denied;
     }
 

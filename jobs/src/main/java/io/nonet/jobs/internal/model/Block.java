@@ -2,7 +2,10 @@ package io.nonet.jobs.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -46,6 +49,13 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
 
     private static Stream<String> texts(JsonNode json) {
         return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Block::texts);
+    }
+
+    /** The fields of an object, as texts. */
+    Map<String, String> map(String path) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        json.at("/" + path).forEachEntry((name, value) -> fields.put(name, value.asText("")));
+        return Collections.unmodifiableMap(fields);
     }
 
     Optional<String> givenText(String path) {

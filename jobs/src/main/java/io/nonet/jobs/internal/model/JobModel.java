@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.template.TemplateData;
 import java.util.List;
 
 /**
@@ -46,5 +47,19 @@ public record JobModel(Origin origin, String id, String type, Strategy update, L
 
     public boolean usesVault() {
         return groups.stream().anyMatch(GroupBlock::usesVault);
+    }
+
+    public List<TaskBlock> tasks() {
+        return groups.stream().flatMap(group -> group.tasks().stream()).toList();
+    }
+
+    public List<TemplateBlock> templates() {
+        return groups.stream().flatMap(group -> group.templates().stream()).toList();
+    }
+
+    /** The keys and variables that its templates wait for. */
+    public TemplateData templateData() {
+        return TemplateData.of(
+                templates().stream().map(template -> template.content().get()).toList());
     }
 }

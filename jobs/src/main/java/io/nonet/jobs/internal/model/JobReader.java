@@ -1,15 +1,15 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.SecretRead;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a job's JSON, down to its tasks. Besides {@link ServiceReader}, no other code needs to know Nomad's names of fields. */
@@ -96,8 +96,9 @@ final class JobReader {
     }
 
     private TaskBlock task(Block group, Block task, ServiceReader services) {
+        Map<String, String> environment = environment(group, task);
         List<TemplateBlock> templates = task.blocks("Templates").stream()
-                .map(template -> template(group, task, template))
+                .map(template -> template(template, environment))
                 .toList();
         List<String> texts = Stream.concat(
                         Stream.of("Config", "Env").flatMap(field -> task.texts(field).stream()),
@@ -134,7 +135,13 @@ final class JobReader {
                 .toList();
     }
 
-    private TemplateBlock template(Block group, Block task, Block template) {
+    private static TemplateBlock template(Block template, Map<String, String> environment) {
+        GoTemplate content = GoTemplate.read(
+                template.text("EmbeddedTmpl"),
+                template.text("LeftDelim"),
+                template.text("RightDelim"),
+                template.isTrue("Envvars"),
+                environment);
         return new TemplateBlock(
                 template.origin(),
                 template.text("DestPath"),
@@ -143,32 +150,36 @@ final class JobReader {
                 template.isTrue("Envvars"),
                 template.isTrue("Once"),
                 template.time("Splay").orElse(USUAL_SPLAY).plus(template.timeOrZero("Wait/Min")),
-                calls(template),
-                Hidden.of(SecretRead.of(spec, group.json(), task.json()).stream()
-                        .filter(read -> read.template.equals(template.json()))
-                        .toList()));
+                content.calls(),
+                Hidden.of(content.secrets()),
+                Hidden.of(content),
+                Hidden.of(template.text("SourcePath")));
     }
 
-    /** Only calls with a literal argument. */
-    private static List<TemplateCall> calls(Block template) {
-        Pattern call = Pattern.compile(
-                "(?<![\\w.$\"`])(key|keyOrDefault|ls|safeLs|tree|safeTree|nomadVar|service|connect|nomadService|secret)\\s+[\"`]/?([^\"`@|~]+)[^\"`]*[\"`](?:\\s+[\"`]([^\"`]*))?");
-        return JobParts.actions(template.json())
-                .results()
-                .flatMap(action -> call.matcher(action.group(1)).results())
-                .map(found -> new TemplateCall(
-                        switch (found.group(1)) {
-                            case "key", "keyOrDefault" -> TemplateCall.Source.CONSUL_KEY;
-                            case "service", "connect" -> TemplateCall.Source.CONSUL_SERVICE;
-                            case "nomadVar" -> TemplateCall.Source.NOMAD_VARIABLE;
-                            case "nomadService" -> TemplateCall.Source.NOMAD_SERVICE;
-                            case "secret" -> TemplateCall.Source.VAULT;
-                            default -> TemplateCall.Source.CONSUL_KEYS;
-                        },
-                        found.group(1),
-                        found.group(2),
-                        Hidden.of(Optional.ofNullable(found.group(3))),
-                        List.of()))
-                .toList();
+    /** The variables of a task that have the same value in all its allocations, and that the file tells. */
+    private Map<String, String> environment(Block group, Block task) {
+        Map<String, String> meta = new HashMap<>();
+        Stream.of(job, group, task).forEach(part -> meta.putAll(part.map("Meta")));
+        job.texts("ParameterizedJob").forEach(meta::remove);
+        Map<String, String> known = new HashMap<>();
+        meta.forEach((key, value) -> {
+            known.put("NOMAD_META_" + key.toUpperCase(Locale.ROOT), value);
+            known.put("NOMAD_META_" + key, value);
+        });
+        known.putAll(task.map("Env"));
+        known.put("NOMAD_NAMESPACE", spec.namespace());
+        known.put("NOMAD_GROUP_NAME", group.text("Name"));
+        known.put("NOMAD_TASK_NAME", task.text("Name"));
+        if (job.block("Periodic").exists() || job.block("ParameterizedJob").exists()) {
+            known.put("NOMAD_JOB_PARENT_ID", spec.id());
+        } else {
+            known.put("NOMAD_JOB_ID", spec.id());
+            known.put("NOMAD_JOB_NAME", job.givenText("Name").orElse(spec.id()));
+        }
+        if (job.texts("Datacenters").size() == 1) {
+            known.put("NOMAD_DC", job.text("Datacenters/0"));
+        }
+        known.values().removeIf(value -> value.contains("${"));
+        return known;
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.model;
 
+import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
 import java.util.List;
@@ -44,5 +45,12 @@ public record TaskBlock(
     /** Whether it runs for as long as its allocation. */
     public boolean lasts() {
         return isMain() || isSidecar;
+    }
+
+    /** What its templates ask Vault for. */
+    public List<SecretRead> secretReads() {
+        return templates.stream()
+                .flatMap(template -> template.secrets().get().stream())
+                .toList();
     }
 }

@@ -1,8 +1,9 @@
 package io.nonet.jobs.internal.model;
 
+import io.nonet.jobs.internal.template.GoTemplate;
+import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.values.Hidden;
-import io.nonet.scenarios.workload.internal.SecretRead;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,6 +16,8 @@ import java.util.List;
  * @param longestDelay from a change to telling the task: its {@code splay} and its least {@code wait}
  * @param calls what it asks Consul, Nomad and Vault for, in its order
  * @param secrets the calls of Vault, with what it takes from their answers
+ * @param content its text, which is empty if it comes from a file
+ * @param sourcePath that file; empty if the job has the text
  */
 public record TemplateBlock(
         Origin origin,
@@ -25,7 +28,9 @@ public record TemplateBlock(
         boolean isOnce,
         Duration longestDelay,
         List<TemplateCall> calls,
-        Hidden<List<SecretRead>> secrets) {
+        Hidden<List<SecretRead>> secrets,
+        Hidden<GoTemplate> content,
+        Hidden<String> sourcePath) {
     public TemplateBlock {
         calls = List.copyOf(calls);
     }
@@ -45,7 +50,7 @@ public record TemplateBlock(
     /** The services that it looks up by a fixed name. */
     public List<Lookup> lookups() {
         return callsOf(TemplateCall.Source.CONSUL_SERVICE, TemplateCall.Source.NOMAD_SERVICE).stream()
-                .filter(call -> !call.isComputed())
+                .filter(call -> !call.isComputed() && !call.path().isEmpty())
                 .map(call -> new Lookup(call.path(), call.source() == TemplateCall.Source.NOMAD_SERVICE))
                 .distinct()
                 .toList();

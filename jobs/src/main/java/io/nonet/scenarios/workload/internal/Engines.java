@@ -5,6 +5,7 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.jobs.internal.template.SecretRead;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

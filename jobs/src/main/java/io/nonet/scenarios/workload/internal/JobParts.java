@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads parts of a job's JSON. */
@@ -60,14 +58,6 @@ public final class JobParts {
     /** The number of a group's instances; for a system job that on each client. */
     public static int count(JsonNode group) {
         return group.path("Count").asInt(group.path("Scaling").path("Min").asInt(1));
-    }
-
-    /** Finds the actions of a template; group 1 is what stands between the delimiters. */
-    public static Matcher actions(JsonNode template) {
-        String left = text(template, "LeftDelim").isEmpty() ? "{{" : text(template, "LeftDelim");
-        String right = text(template, "RightDelim").isEmpty() ? "}}" : text(template, "RightDelim");
-        return Pattern.compile(Pattern.quote(left) + "(.*?)" + Pattern.quote(right), Pattern.DOTALL)
-                .matcher(text(template, "EmbeddedTmpl"));
     }
 
     /** All texts that a task gets from the job file: its driver's settings, its environment and its templates. */

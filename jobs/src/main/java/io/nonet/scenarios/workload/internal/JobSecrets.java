@@ -1,16 +1,14 @@
 package io.nonet.scenarios.workload.internal;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.scenarios.workload.internal.Engines.Secret;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +22,18 @@ public final class JobSecrets {
     public final List<SecretRead> reads;
 
     private final JobSpec spec;
+    private final JobModel job;
     private final Map<String, Map<String, String>> given;
 
     /** @param given values by path and key */
     public JobSecrets(JobSpec spec, Map<String, Map<String, String>> given) {
         this.spec = spec;
         this.given = given;
-        this.reads = JobParts.groups(spec).stream()
-                .filter(group -> JobParts.count(group) > 0)
-                .flatMap(group ->
-                        group.path("Tasks").valueStream().flatMap(task -> SecretRead.of(spec, group, task).stream()))
+        this.job = JobModel.of(spec);
+        this.reads = job.groups().stream()
+                .filter(group -> group.count() > 0)
+                .flatMap(group -> group.tasks().stream())
+                .flatMap(task -> task.secretReads().stream())
                 .toList();
     }
 
@@ -107,33 +107,22 @@ public final class JobSecrets {
      */
     public JobSpec withMadeUpAnswers(boolean keepsEngines, Consumer<String> madeUp) {
         Engines engines = engines();
-        return spec.with(job -> job.path("TaskGroups")
-                .forEach(group -> group.path("Tasks").forEach(task -> {
-                    // From the end, so that the places of the others stay. One that follows a replaced call may lie
-                    // inside it.
-                    List<SecretRead> own =
-                            new ArrayList<>(task.hasNonNull("Vault") ? SecretRead.of(spec, group, task) : List.of());
-                    Collections.reverse(own);
-                    IdentityHashMap<JsonNode, Integer> changedFrom = new IdentityHashMap<>();
-                    for (SecretRead read : own) {
-                        boolean lacksEngine = lacksEngine(read, engines);
-                        if ((lacksEngine ? !keepsEngines : read.isComputed())
-                                && read.end <= changedFrom.getOrDefault(read.template, read.end)) {
-                            madeUp.accept(
-                                    lacksEngine
-                                            ? "the answers of Vault's engine for " + read.path
-                                                    + ", which is not provided (--vault-setup SCRIPT)"
-                                            : "the secrets at " + read.path + ", whose path a template computes");
-                            String text = text(read.template, "EmbeddedTmpl");
-                            ((ObjectNode) read.template)
-                                    .put(
-                                            "EmbeddedTmpl",
-                                            text.substring(0, read.start)
-                                                    + read.madeUpAnswer()
-                                                    + text.substring(read.end));
-                            changedFrom.put(read.template, read.start);
-                        }
-                    }
-                })));
+        JobEditor editor = new JobEditor(spec);
+        job.tasks().stream()
+                .filter(TaskBlock::usesVault)
+                .flatMap(task -> task.templates().stream())
+                .forEach(template -> editor.setText(
+                        template,
+                        template.content()
+                                .get()
+                                .withMadeUpAnswers(
+                                        read -> lacksEngine(read, engines) ? !keepsEngines : read.isComputed(),
+                                        read -> madeUp.accept(
+                                                lacksEngine(read, engines)
+                                                        ? "the answers of Vault's engine for " + read.path
+                                                                + ", which is not provided (--vault-setup SCRIPT)"
+                                                        : "the secrets at " + read.path
+                                                                + ", whose path a template computes"))));
+        return editor.spec();
     }
 }

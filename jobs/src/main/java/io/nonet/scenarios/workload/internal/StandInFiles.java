@@ -4,6 +4,7 @@ import static io.nonet.scenarios.workload.internal.JobParts.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.jobs.internal.template.TemplateData;
 import java.util.function.Consumer;
 
 /** Makes up the files that a task would download, as templates. */

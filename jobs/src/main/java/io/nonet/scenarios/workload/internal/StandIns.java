@@ -11,6 +11,10 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +58,8 @@ public final class StandIns {
 
     public StandIns(JobSpec given) {
         isBatch = given.type().endsWith("batch");
-        spec = given.with(job -> JobParts.blocks(job, "TaskGroups").forEach(group -> replace(given.id(), group)));
+        spec = withFixedPaths(
+                given.with(job -> JobParts.blocks(job, "TaskGroups").forEach(this::replace)));
     }
 
     /** Gives the clients the script, its certificate and its image. */
@@ -95,7 +100,7 @@ public final class StandIns {
         }
     }
 
-    private void replace(String job, ObjectNode group) {
+    private void replace(ObjectNode group) {
         StandInNetwork.adapt(group, changes::add);
         if (group.get("EphemeralDisk") instanceof ObjectNode disk
                 && disk.path("SizeMB").asInt() > LARGEST_DISK) {
@@ -115,10 +120,7 @@ public final class StandIns {
             replaceProgram(task, ports.getOrDefault(name, List.of()), change);
             StandInFiles.provide(task, change);
             for (ObjectNode template : JobParts.blocks(task, "Templates")) {
-                TemplateData.fixPaths(template, () -> {
-                    change.accept("the keys and variables whose paths a template computes");
-                    return "nomad/jobs/" + job.replaceAll("[^\\w-]", "-") + "/computed-path-" + ++computedPaths;
-                });
+
                 if (template.get("ChangeScript") instanceof ObjectNode script) {
                     script.put("Command", SUCCEEDS).remove("Args");
                 }
@@ -236,5 +238,18 @@ public final class StandIns {
         signals.add(text(task, "KillSignal").toUpperCase(Locale.ROOT));
         signals.removeIf(signal -> !signal.matches("SIG[A-Z0-9]+"));
         return signals.isEmpty() ? "SIGTERM" : String.join(",", signals);
+    }
+
+    private JobSpec withFixedPaths(JobSpec job) {
+        JobEditor editor = new JobEditor(job);
+        for (TaskBlock task : JobModel.of(job).tasks()) {
+            for (TemplateBlock template : task.templates()) {
+                editor.setText(template, template.content().get().withFixedPaths(() -> {
+                    changes.add("task " + task.name() + ": the keys and variables whose paths a template computes");
+                    return "nomad/jobs/" + job.id().replaceAll("[^\\w-]", "-") + "/computed-path-" + ++computedPaths;
+                }));
+            }
+        }
+        return editor.spec();
     }
 }

@@ -1,23 +1,18 @@
-package io.nonet.scenarios.workload.internal;
-
-import static io.nonet.scenarios.workload.internal.JobParts.text;
+package io.nonet.jobs.internal.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.client.Json;
-import io.nonet.client.nomad.JobSpec;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** One call of {@code secret}, {@code secrets} or {@code pkiCert} in a template, and what the template takes from its answer. */
 public final class SecretRead {
     /** In a path, for a part that only the running template knows. */
-    public static final String UNKNOWN = "*";
+    public static final String UNKNOWN = TemplateCall.UNKNOWN;
 
     private static final Pattern OTHER_ENGINE = Pattern.compile(
             "(?:pki|transit|totp)(?:[-_][^/]*)?/.*|(?!kv|secret).*/(?:creds|static-creds?|sts|issue|issuer|sign|cert)/.+");
@@ -25,15 +20,8 @@ public final class SecretRead {
     /** Without slashes at its ends, and without a query. */
     public final String path;
 
-    public final JsonNode template;
-
     /** Whether the template makes the call whatever its other data is. */
     public final boolean isCertain;
-
-    /** Its place in the template's text. */
-    final int start;
-
-    final int end;
 
     private final String function;
     private final boolean hasArguments;
@@ -43,64 +31,11 @@ public final class SecretRead {
 
     private final Set<List<String>> required = new LinkedHashSet<>();
 
-    SecretRead(
-            JsonNode template,
-            String function,
-            String path,
-            boolean hasArguments,
-            boolean isCertain,
-            int start,
-            int end) {
-        this.template = template;
+    SecretRead(String function, String path, boolean hasArguments, boolean isCertain) {
         this.function = function;
-        this.path = path.replaceFirst("\\?.*", "").strip().replaceAll("^/+|/+$", "");
+        this.path = path.replaceFirst("\\?.*", "").strip().replaceAll("^/+|(?<!/)/+$", "");
         this.hasArguments = hasArguments;
         this.isCertain = isCertain;
-        this.start = start;
-        this.end = end;
-    }
-
-    /** Those in all templates of a task. */
-    public static List<SecretRead> of(JsonNode task) {
-        return of(task, Map.of());
-    }
-
-    /** The same, with the variables that Nomad sets from the names in the job. */
-    public static List<SecretRead> of(JobSpec spec, JsonNode group, JsonNode task) {
-        Map<String, String> known = new HashMap<>();
-        JsonNode job = spec.json();
-        for (JsonNode part : List.of(job, group, task)) {
-            part.path("Meta").forEachEntry((key, value) -> known.put("NOMAD_META_" + key, value.asText()));
-        }
-        task.path("Env").forEachEntry((key, value) -> known.put(key, value.asText()));
-        known.putAll(Map.of(
-                "NOMAD_NAMESPACE",
-                spec.namespace(),
-                "NOMAD_GROUP_NAME",
-                text(group, "Name"),
-                "NOMAD_TASK_NAME",
-                text(task, "Name")));
-        if (job.hasNonNull("Periodic") || job.hasNonNull("ParameterizedJob")) {
-            known.put("NOMAD_JOB_PARENT_ID", spec.id());
-        } else {
-            known.putAll(Map.of(
-                    "NOMAD_JOB_ID",
-                    spec.id(),
-                    "NOMAD_JOB_NAME",
-                    job.path("Name").asText(spec.id())));
-        }
-        if (job.path("Datacenters").size() == 1) {
-            known.put("NOMAD_DC", job.at("/Datacenters/0").asText());
-        }
-        known.values().removeIf(value -> value.contains("${"));
-        return of(task, known);
-    }
-
-    private static List<SecretRead> of(JsonNode task, Map<String, String> environment) {
-        return task.path("Templates")
-                .valueStream()
-                .flatMap(template -> TemplateWalk.secretsOf(template, environment).stream())
-                .toList();
     }
 
     /** @param fields such as {@code Data}, {@code data} and {@code password} */
@@ -113,7 +48,7 @@ public final class SecretRead {
             parent = parent.get(field) instanceof ObjectNode known ? known : parent.putObject(field);
         }
         String last = fields.get(fields.size() - 1);
-        if (!parent.has(last) || text(parent, last).equals(TemplateData.PLACEHOLDER)) {
+        if (!parent.has(last) || parent.path(last).asText().equals(TemplateData.PLACEHOLDER)) {
             parent.put(last, accepted);
         }
         if (isRequired) {

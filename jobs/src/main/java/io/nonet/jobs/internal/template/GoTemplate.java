@@ -1,0 +1,108 @@
+package io.nonet.jobs.internal.template;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a task's template, in Go's language with the functions of consul-template. Of a wrong text it knows what can be read. */
+public final class GoTemplate {
+    private final String text;
+    final List<CallSite> sites;
+    final Map<String, String> otherFields;
+    private final Set<String> environmentNames;
+
+    private GoTemplate(String text, TemplateWalk walk) {
+        this.text = text;
+        this.sites = walk.calls;
+        this.otherFields = walk.otherFields;
+        this.environmentNames = walk.environmentNames;
+    }
+
+    /**
+     * Reads any text.
+     *
+     * @param left the delimiter; empty for the usual one
+     * @param isEnvironment whether it sets the task's variables
+     * @param environment the task's variables, as far as they are known
+     */
+    public static GoTemplate read(
+            String text, String left, String right, boolean isEnvironment, Map<String, String> environment) {
+        var actions = Lexer.actions(text, left.isEmpty() ? "{{" : left, right.isEmpty() ? "}}" : right);
+        return new GoTemplate(text, new TemplateWalk(text, actions, isEnvironment, environment));
+    }
+
+    public String text() {
+        return text;
+    }
+
+    /** In their order; each after those in its arguments. */
+    public List<TemplateCall> calls() {
+        return sites.stream().map(CallSite::call).toList();
+    }
+
+    public List<SecretRead> secrets() {
+        return sites.stream().flatMap(site -> site.secret.stream()).toList();
+    }
+
+    /** The names that it asks {@code env} for, such as {@code meta.rack}. */
+    public List<String> environmentNames() {
+        return List.copyOf(environmentNames);
+    }
+
+    /**
+     * The text with a plain path for each key and variable that it waits for, in the job's own namespace and datacenter.
+     *
+     * @param paths a new one at each call, for those that only the running template knows
+     */
+    public String withFixedPaths(Supplier<String> paths) {
+        return replace(
+                site -> site.function.matches("key|nomadVar") && !site.path.isEmpty(),
+                site -> site.function + " " + TextNode.valueOf(site.isComputed() ? paths.get() : site.path));
+    }
+
+    /**
+     * The text with made-up answers in place of some calls of Vault.
+     *
+     * @param replaced gets each of them, but for those in the arguments of another
+     */
+    public String withMadeUpAnswers(Predicate<SecretRead> which, Consumer<SecretRead> replaced) {
+        return replace(site -> site.secret.filter(which).isPresent(), site -> {
+            SecretRead read = site.secret.orElseThrow();
+            replaced.accept(read);
+            return read.madeUpAnswer();
+        });
+    }
+
+    private String replace(Predicate<CallSite> which, Function<CallSite, String> replacement) {
+        List<CallSite> outerFirst = sites.stream()
+                .filter(which)
+                .sorted(Comparator.comparingInt((CallSite site) -> site.start).thenComparingInt(site -> -site.end))
+                .toList();
+        StringBuilder changed = new StringBuilder();
+        int at = 0;
+        for (CallSite site : outerFirst) {
+            if (site.start >= at) {
+                changed.append(text, at, site.start).append(replacement.apply(site));
+                at = site.end;
+            }
+        }
+        return changed.append(text, at, text.length()).toString();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof GoTemplate template && text.equals(template.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+}

@@ -1,0 +1,78 @@
+package io.nonet.jobs.internal.template;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Splits a template into the tokens of its actions, as {@code text/template/parse/lex.go} does. An action that has no end is left out. */
+final class Lexer {
+    private static final Pattern WORD =
+            Pattern.compile("[-+]?\\d[\\w.]*+|[$\\p{L}_][\\p{L}\\p{N}_]*+|\\.[\\p{L}\\p{N}_.]*+|:=|(?s:.)");
+
+    private final String text;
+    private final Matcher word;
+    private int at;
+
+    /** @param text as in the template, a string with its quotation marks; the fields of a chain such as {@code .Data.key} are one token */
+    record Token(String text, int start, int end) {}
+
+    private Lexer(String text) {
+        this.text = text;
+        this.word = WORD.matcher(text);
+    }
+
+    /** The tokens of each action that has some, without comments and trim markers. */
+    static List<List<Token>> actions(String text, String left, String right) {
+        Lexer lexer = new Lexer(text);
+        List<List<Token>> actions = new ArrayList<>();
+        while (lexer.skipPast(left)) {
+            List<Token> tokens = lexer.tokensUntil(right);
+            if (lexer.skipPast(right) && !tokens.isEmpty()) {
+                actions.add(tokens);
+            }
+        }
+        return actions;
+    }
+
+    private List<Token> tokensUntil(String right) {
+        List<Token> tokens = new ArrayList<>();
+        while (at < text.length() && !text.startsWith(right, at)) {
+            int start = at;
+            if (text.startsWith("/*", at)) {
+                at += 2;
+                skipPast("*/");
+                continue;
+            }
+            skipToken();
+            String token = text.substring(start, at);
+            if (!token.isBlank() && !token.equals("-")) {
+                tokens.add(new Token(token, start, at));
+            }
+        }
+        return tokens;
+    }
+
+    private void skipToken() {
+        char first = text.charAt(at);
+        if (first == '`') {
+            at++;
+            skipPast("`");
+        } else if (first == '"' || first == '\'') {
+            at++;
+            while (at < text.length() && text.charAt(at) != first && text.charAt(at) != '\n') {
+                at += text.charAt(at) == '\\' ? 2 : 1;
+            }
+            at = Math.min(at + 1, text.length());
+        } else if (word.region(at, text.length()).lookingAt()) {
+            at = word.end();
+        }
+    }
+
+    /** Goes to the text's end if the sign does not come. */
+    private boolean skipPast(String sign) {
+        int found = text.indexOf(sign, at);
+        at = found < 0 ? text.length() : found + sign.length();
+        return found >= 0;
+    }
+}

@@ -1,0 +1,62 @@
+package io.nonet.jobs.internal.template;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The Consul keys and Nomad variables that templates wait for, each with a value that its template accepts. */
+public final class TemplateData {
+    public static final String PLACEHOLDER = "placeholder";
+
+    /** Values by path. */
+    public final Map<String, String> keys = new TreeMap<>();
+
+    /** The paths below which they need any key, each with one that will do. */
+    public final Map<String, String> prefixes = new TreeMap<>();
+
+    /** Items by path. */
+    public final Map<String, Map<String, String>> variables = new TreeMap<>();
+
+    private TemplateData() {}
+
+    /** Those with a known path that their template does not test. */
+    public static TemplateData of(List<GoTemplate> templates) {
+        TemplateData data = new TemplateData();
+        templates.forEach(data::add);
+        data.variables.values().stream().filter(Map::isEmpty).forEach(items -> items.put(PLACEHOLDER, PLACEHOLDER));
+        return data;
+    }
+
+    private void add(GoTemplate template) {
+        Set<String> calls = template.sites.stream()
+                .map(site -> site.function + " " + site.path)
+                .collect(Collectors.toSet());
+        for (CallSite site : template.sites) {
+            if (site.path.isEmpty() || site.isComputed() || calls.contains(site.function + "Exists " + site.path)) {
+                continue;
+            }
+            String prefix = site.path.endsWith("/") ? site.path : site.path + "/";
+            switch (site.function) {
+                case "key" -> keys.merge(site.path, site.value, TemplateData::typed);
+                case "safeLs" -> prefixes.put(prefix, prefix + PLACEHOLDER);
+                case "safeTree" -> prefixes.put(prefix, prefix + PLACEHOLDER + "/" + PLACEHOLDER);
+                case "nomadVar" -> {
+                    Map<String, String> items = variables.computeIfAbsent(site.path, path -> new TreeMap<>());
+                    // The variable may have got where its fields cannot be followed, such as into a named template.
+                    Stream.of(site.items, template.otherFields)
+                            .forEach(some ->
+                                    some.forEach((item, value) -> items.merge(item, value, TemplateData::typed)));
+                }
+                default -> {}
+            }
+        }
+    }
+
+    /** Of two values that uses of the same data accept, the one that says more. */
+    static String typed(String one, String other) {
+        return one.equals(PLACEHOLDER) ? other : one;
+    }
+}
