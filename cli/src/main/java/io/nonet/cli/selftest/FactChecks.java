@@ -7,9 +7,9 @@ import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
@@ -22,7 +22,7 @@ record FactChecks(Checks checks, Cluster cluster) {
             + " cat /sys/fs/cgroup$group/memory.max /sys/fs/cgroup/memory$group/memory.limit_in_bytes; done; echo end";
 
     void run() {
-        String version = JobParts.scheduler(cluster.topology());
+        String version = Placement.scheduler(cluster.topology());
         checks.attempt("fact/job-settings", () -> JobSettingsCheck.run(cluster.nomad(), version));
         checks.compare("datacenter-wildcards", VersionFacts.DATACENTER_WILDCARDS, version, () -> nomad().jobs()
                 .plan(sleeping("anywhere", "service")

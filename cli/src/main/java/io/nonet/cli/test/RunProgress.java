@@ -1,7 +1,5 @@
 package io.nonet.cli.test;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation;

@@ -1,7 +1,7 @@
 package io.nonet.scenarios.fit;
 
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.Constraint;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Constraint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.nonet.scenarios.fit;
 
+import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.model.Privileges;
+import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.Mounts;
-import io.nonet.scenarios.workload.internal.Privileges;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeGroup;
 import io.nonet.topology.NodeSpec;
@@ -103,7 +103,8 @@ final class ClientNodes {
                 .forEach(node::hostNetwork);
         Map<String, String> volumes = new TreeMap<>();
         for (Demand demand : client.taken) {
-            Mounts.volumes(demand.group)
+            demand.group
+                    .hostVolumes()
                     .forEach(name -> volumes.put(
                             name, Mounts.folder(name, demand.job.file().needs().sharingOf(name) == Sharing.SHARED)));
         }
@@ -112,8 +113,8 @@ final class ClientNodes {
         announced(client, Demand::megabytes).ifPresent(node::memory);
         if (allowsPrivileged) {
             List<Privileges> asked = client.taken.stream()
-                    .flatMap(Demand::tasks)
-                    .map(Privileges::of)
+                    .flatMap(demand -> demand.group.tasks().stream())
+                    .map(task -> task.settings().get().privileges())
                     .toList();
             node.privileged(asked.stream().anyMatch(Privileges::privileged));
             asked.forEach(some -> some.capabilities().forEach(node::capability));

@@ -1,11 +1,9 @@
 package io.nonet.scenarios.fit;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.Constraint;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -116,9 +114,7 @@ public final class ClusterFit {
         boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
         for (Demand demand : demands(jobs)) {
             unmet.addAll(ofMachines(demand));
-            List<NodeSpec> allowed = ClientProperties.allowing(
-                            base, demand.job.spec().json(), demand.group)
-                    .stream()
+            List<NodeSpec> allowed = ClientProperties.allowing(base, demand.group).stream()
                     .filter(client -> client.client().hostNetworks().containsAll(demand.hostNetworks()))
                     .toList();
             if (isKnown && allowed.size() < demand.leastClients()) {
@@ -140,7 +136,8 @@ public final class ClusterFit {
     /** System jobs come last, so that they are on the clients of the others, too. */
     private List<Demand> demands(List<AdaptedJob> jobs) {
         return jobs.stream()
-                .flatMap(job -> JobParts.groups(job.spec()).stream().map(group -> new Demand(job, group, machines)))
+                .flatMap(
+                        job -> JobModel.of(job.spec()).groups().stream().map(group -> new Demand(job, group, machines)))
                 .filter(demand -> demand.count() > 0)
                 .sorted(Comparator.comparing(Demand::isEverywhere))
                 .toList();
@@ -206,8 +203,8 @@ public final class ClusterFit {
                 .findFirst()
                 .orElse(topology.region());
         boolean callsApi = jobs.stream()
-                .flatMap(job -> JobParts.tasks(job.spec()).stream())
-                .flatMap(JobParts::texts)
+                .flatMap(job -> JobModel.of(job.spec()).tasks().stream())
+                .flatMap(task -> task.texts().get().stream())
                 .anyMatch(PLAIN_API.asPredicate());
         return topology.toBuilder()
                 .region(region)
@@ -217,7 +214,7 @@ public final class ClusterFit {
 
     /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
     private static String region(AdaptedJob job) {
-        return text(job.spec().json(), "Region").replaceFirst("^global$", "");
+        return JobModel.of(job.spec()).region().replaceFirst("^global$", "");
     }
 
     private static List<String> obstacles(Topology topology, List<AdaptedJob> jobs) {

@@ -1,22 +1,25 @@
 package io.nonet.scenarios.fit;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.PlacementRules;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ResourcesBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.Constraint;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.MeshProxy;
-import io.nonet.scenarios.workload.internal.Mounts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,42 +29,42 @@ final class Demand {
     /** A property of Nonet's own, followed by the name of a volume that only one client has. */
     static final String ONLY_VOLUME = "volume.unique.";
 
-    private static final Pattern READS_META =
-            Pattern.compile("(?:\\$\\{|env \")(meta\\.[A-Za-z_][\\w-]*(?:\\.[A-Za-z_][\\w-]*)*)[}\"]");
+    private static final Pattern META = Pattern.compile("meta(?:\\.[A-Za-z_][\\w-]*+)++");
+    private static final Pattern READS_META = Pattern.compile("\\$\\{(" + META + ")}");
     /** Nomad's defaults for a task. */
     private static final int USUAL_MHZ = 100;
 
     private static final int USUAL_MB = 300;
 
     final AdaptedJob job;
-    final JsonNode group;
+    final GroupBlock group;
     final List<Constraint> constraints;
     /** The properties in which its clients should differ, each with the values that the job names. */
     final Map<String, List<String>> varied = new TreeMap<>();
 
-    private final JsonNode ofJob;
+    private final JobModel ofJob;
     private final Machines machines;
 
     /** @param machines whose attributes are not for it to choose */
-    Demand(AdaptedJob job, JsonNode group, Machines machines) {
+    Demand(AdaptedJob job, GroupBlock group, Machines machines) {
         this.machines = machines;
         this.job = job;
         this.group = group;
-        this.ofJob = job.spec().json();
-        this.constraints = new ArrayList<>(Constraint.onClients(ofJob, group));
-        Mounts.volumes(group).stream()
+        this.ofJob = JobModel.of(job.spec());
+        this.constraints = new ArrayList<>(Constraint.onClients(group));
+        group.hostVolumes().stream()
                 .filter(name -> job.file().needs().sharingOf(name) == Sharing.ONE)
                 .forEach(name -> constraints.add(new Constraint("${" + ONLY_VOLUME + name + "}", "=", "here")));
-        if (ofJob.path("Datacenters").size() > 1) {
+        if (ofJob.datacenters().size() > 1) {
             varied.put(ClientProperties.DATACENTER, List.of());
         }
         distinct(Constraint.DISTINCT_PROPERTY)
                 .forEach(one -> one.property().ifPresent(property -> varied.put(property, List.of())));
-        for (JsonNode spread : Constraint.blocks(ofJob, group, "Spreads")) {
-            List<String> named = spread.path("SpreadTarget").findValuesAsText("Value").stream()
+        for (PlacementRules.Spread spread : group.placement().spreads()) {
+            List<String> named = spread.targets().stream()
                     .filter(value -> !value.equals("*"))
                     .toList();
-            Constraint.propertyIn(text(spread, "Attribute"))
+            Constraint.propertyIn(spread.attribute())
                     .filter(property -> !named.isEmpty() || !property.equals(ClientProperties.DATACENTER))
                     .ifPresent(property -> varied.put(property, named));
         }
@@ -71,14 +74,14 @@ final class Demand {
     }
 
     private Stream<Constraint> distinct(String operator) {
-        return Constraint.blocks(ofJob, group, "Constraints").stream()
+        return group.placement().constraints().stream()
                 .map(Constraint::of)
                 .filter(one -> one.operator().equals(operator) && !one.right().equals("false"));
     }
 
     /** What one of its clients should have. */
     List<Constraint> affinities() {
-        return Constraint.blocks(ofJob, group, "Affinities").stream()
+        return group.placement().affinities().stream()
                 .map(Constraint::of)
                 .filter(one -> one.property()
                         .filter(property -> !machines.decide(property))
@@ -88,40 +91,39 @@ final class Demand {
 
     /** What all should have: the {@code meta} that its tasks and services read. */
     List<Constraint> readMeta() {
-        return Stream.concat(
-                        tasks().flatMap(JobParts::texts),
-                        JobParts.ofGroupAndTasks(group, "Services").stream().flatMap(JobParts::values))
+        Stream<String> interpolated = Stream.concat(
+                        group.tasks().stream().map(TaskBlock::texts),
+                        group.allServices().stream().map(ServiceBlock::texts))
+                .flatMap(texts -> texts.get().stream())
                 .flatMap(text -> READS_META.matcher(text).results())
-                .map(found -> found.group(1))
+                .map(found -> found.group(1));
+        Stream<String> ofTemplates = group.templates().stream()
+                .flatMap(template -> template.content().get().environmentNames().stream())
+                .filter(META.asMatchPredicate());
+        return Stream.concat(interpolated, ofTemplates)
                 .filter(property -> !property.startsWith("meta.connect."))
                 .distinct()
                 .map(property -> new Constraint("${" + property + "}", "is_set", ""))
                 .toList();
     }
 
-    Stream<JsonNode> tasks() {
-        return group.path("Tasks").valueStream();
-    }
-
-    private Stream<ObjectNode> ports() {
-        return Stream.concat(Stream.of(group), tasks().map(task -> task.path("Resources")))
-                .flatMap(part -> JobParts.ports(part).stream());
+    private Stream<PortBlock> ports() {
+        return Stream.concat(
+                group.ports().stream(), group.tasks().stream().flatMap(task -> task.resources().ports().stream()));
     }
 
     List<String> hostNetworks() {
-        return ports().map(port -> text(port, "HostNetwork"))
+        return ports().map(PortBlock::hostNetwork)
                 .filter(name -> !name.isEmpty() && !name.equals("default") && !name.contains("${"))
                 .toList();
     }
 
     private Set<Integer> staticPorts() {
-        return ports().map(port -> port.path("Value").asInt())
-                .filter(number -> number > 0)
-                .collect(Collectors.toSet());
+        return ports().filter(PortBlock::isStatic).map(PortBlock::number).collect(Collectors.toSet());
     }
 
     boolean isEverywhere() {
-        return job.spec().type().startsWith("sys");
+        return ofJob.isEverywhere();
     }
 
     /** Whether Nomad would move an instance to another client. */
@@ -130,7 +132,7 @@ final class Demand {
     }
 
     int count() {
-        return JobParts.count(group);
+        return group.count();
     }
 
     /** How many clients its own instances need. */
@@ -150,8 +152,9 @@ final class Demand {
 
     /** How many it needs together with the groups that it cannot share a client with. */
     int leastClientsAmong(List<Demand> all) {
-        boolean jobIsApart =
-                ofJob.path("Constraints").findValuesAsText("Operand").contains(Constraint.DISTINCT_HOSTS);
+        boolean jobIsApart = group.placement().constraints().stream()
+                .anyMatch(rule -> rule.operator().equals(Constraint.DISTINCT_HOSTS)
+                        && !rule.origin().isIn(group.origin()));
         long others = all.stream()
                 .filter(other -> !other.equals(this) && !other.isEverywhere())
                 .filter(other -> !Collections.disjoint(staticPorts(), other.staticPorts())
@@ -162,23 +165,24 @@ final class Demand {
     }
 
     long megahertz() {
-        return total("CPU", USUAL_MHZ);
+        return total(ResourcesBlock::megahertz, USUAL_MHZ);
     }
 
     long megabytes() {
-        return total("MemoryMB", USUAL_MB);
+        return total(ResourcesBlock::megabytes, USUAL_MB);
     }
 
-    private long total(String resource, int usual) {
-        Stream<JsonNode> ofEnvoy = MeshProxy.in(group).stream().map(MeshProxy::task);
+    private long total(Function<ResourcesBlock, Optional<Integer>> resource, int usual) {
         return count()
-                * Stream.concat(tasks(), ofEnvoy)
-                        .mapToLong(task -> task.path("Resources").path(resource).asLong(usual))
+                * Stream.concat(
+                                group.tasks().stream().map(TaskBlock::resources),
+                                group.proxies().stream().map(ProxyBlock::resources))
+                        .mapToLong(resources -> resource.apply(resources).orElse(usual))
                         .sum();
     }
 
     @Override
     public String toString() {
-        return "group " + text(group, "Name") + " of job " + job.spec().id();
+        return "group " + group.name() + " of job " + job.spec().id();
     }
 }

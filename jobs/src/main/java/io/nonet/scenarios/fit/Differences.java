@@ -1,7 +1,7 @@
 package io.nonet.scenarios.fit;
 
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.Privileges;
+import io.nonet.jobs.internal.model.Privileges;
+import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

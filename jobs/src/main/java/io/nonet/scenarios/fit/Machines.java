@@ -1,6 +1,6 @@
 package io.nonet.scenarios.fit;
 
-import io.nonet.scenarios.workload.internal.Constraint;
+import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.topology.Topology;
 import java.util.Map;
 import java.util.Optional;

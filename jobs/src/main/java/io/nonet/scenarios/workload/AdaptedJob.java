@@ -1,19 +1,15 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.JobSecrets;
-import io.nonet.scenarios.workload.internal.JobService;
-import io.nonet.scenarios.workload.internal.Mounts;
-import io.nonet.scenarios.workload.internal.StandIns;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,38 +81,42 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
 
     /** {@code nomad job inspect} also prints a job that was stopped. No cluster has a region whose name is no DNS label. Nomad forces no launch of a schedule that is off, or waits for a dispatch. */
     private AdaptedJob runnable() {
-        String region = text(spec.json(), "Region");
+        JobModel model = JobModel.of(spec);
+        String region = model.region();
         boolean keepsRegion = region.matches("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?");
-        ObjectNode job = spec.json();
+        JobEditor editor = new JobEditor(spec);
+        ObjectNode job = editor.at(model.origin());
         List<String> madeUp = new ArrayList<>();
         job.remove("Stop");
         if (!keepsRegion) {
             madeUp.add("the cluster's region in place of " + region);
             job.remove("Region");
         }
-        if (job.hasNonNull("Periodic")
-                && (job.hasNonNull("ParameterizedJob")
-                        || !job.at("/Periodic/Enabled").asBoolean(true))) {
+        if (model.periodic()
+                .filter(schedule -> model.parameters().isPresent() || !schedule.isEnabled())
+                .isPresent()) {
             madeUp.add("one launch in place of the schedule");
             job.remove("Periodic");
         }
         return with(
                 file.needs(),
-                new JobSpec(job),
+                editor.spec(),
                 new Substitutes(
-                        false, madeUp, TemplateLanguage.doubt(spec).stream().toList()));
+                        false, madeUp, TemplateLanguage.doubt(model).stream().toList()));
     }
 
     private AdaptedJob withoutCsi() {
-        ObjectNode job = spec.json();
+        JobEditor editor = new JobEditor(spec);
         JobNeeds needs = file.needs();
         List<String> madeUp = new ArrayList<>();
-        for (JsonNode group : job.path("TaskGroups")) {
-            for (ObjectNode volume : JobParts.blocks(group, "Volumes")) {
-                if (text(volume, "Type").equals("csi")) {
-                    madeUp.add("a folder that all clients share, in place of the CSI volume " + text(volume, "Source"));
-                    volume.put("Type", "host").remove(List.of("AccessMode", "AttachmentMode", "MountOptions"));
-                    for (String name : Mounts.names(volume, group).toList()) {
+        for (GroupBlock group : JobModel.of(spec).groups()) {
+            for (GroupBlock.Volume volume : group.volumes()) {
+                if (volume.isCsi()) {
+                    madeUp.add("a folder that all clients share, in place of the CSI volume " + volume.source());
+                    editor.at(volume.origin())
+                            .put("Type", "host")
+                            .remove(List.of("AccessMode", "AttachmentMode", "MountOptions"));
+                    for (String name : group.namesOf(volume)) {
                         needs = needs.sharing().containsKey(name)
                                 ? needs
                                 : needs.withSharing(name, JobNeeds.Sharing.SHARED);
@@ -127,7 +127,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         List<String> notChecked = madeUp.isEmpty()
                 ? List.of()
                 : List.of("the CSI plugin was not tested: how it attaches, detaches and locks volumes");
-        return with(needs, new JobSpec(job), new Substitutes(false, madeUp, notChecked));
+        return with(needs, editor.spec(), new Substitutes(false, madeUp, notChecked));
     }
 
     private AdaptedJob withStandIns() {
@@ -146,9 +146,9 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 .withConsulKeys(given.consulKeys())
                 .withNomadVariables(data.variables)
                 .withNomadVariables(given.nomadVariables());
-        JobSpec dispatchable = new JobSecrets(standIns.spec, given.vault().secrets())
-                .withMadeUpAnswers(given.vault().setUp().isPresent(), madeUp::add)
-                .with(job::makeDispatchOptional);
+        JobSpec dispatchable = job.withOptionalDispatch(
+                new JobSecrets(standIns.spec, given.vault().secrets())
+                        .withMadeUpAnswers(given.vault().setUp().isPresent(), madeUp::add));
         madeUp.addAll(missingSecrets(dispatchable));
         return job.with(
                 needs,
@@ -160,17 +160,21 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                                 "the application and the settings of its driver: stand-ins ran in place of its tasks")));
     }
 
-    private void makeDispatchOptional(ObjectNode job) {
-        if (job.get("ParameterizedJob") instanceof ObjectNode parameters) {
-            List<String> names = Stream.of("MetaRequired", "MetaOptional")
-                    .flatMap(field -> JobParts.values(parameters.path(field)))
-                    .toList();
-            names.forEach(parameters.putNull("MetaRequired").putArray("MetaOptional")::add);
-            missingMeta().forEach(name -> job.withObjectProperty("Meta").put(name, TemplateData.PLACEHOLDER));
+    private JobSpec withOptionalDispatch(JobSpec changed) {
+        JobModel model = JobModel.of(changed);
+        JobEditor editor = new JobEditor(changed);
+        model.parameters().ifPresent(parameters -> {
+            ObjectNode block = editor.at(parameters.origin());
+            Stream.concat(parameters.requiredMeta().stream(), parameters.optionalMeta().stream())
+                    .forEach(block.putNull("MetaRequired").putArray("MetaOptional")::add);
+            missingMeta()
+                    .forEach(name ->
+                            editor.at(model.origin()).withObjectProperty("Meta").put(name, TemplateData.PLACEHOLDER));
             if (lacksPayload()) {
-                parameters.put("Payload", "optional");
+                block.put("Payload", "optional");
             }
-        }
+        });
+        return editor.spec();
     }
 
     private AdaptedJob with(JobNeeds needs, JobSpec changed, Substitutes more) {
@@ -196,12 +200,12 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     public boolean usesVault() {
-        return JobSecrets.usesVault(spec) || !file.needs().vault().equals(VaultNeeds.NONE);
+        return JobModel.of(spec).usesVault() || !file.needs().vault().equals(VaultNeeds.NONE);
     }
 
     public boolean usesConnect() {
-        return JobService.allInConsul(spec).stream()
-                        .anyMatch(service -> service.json().hasNonNull("Connect"))
+        return JobModel.of(spec).allServices().stream()
+                        .anyMatch(service -> !service.isInNomad() && service.usesConnect())
                 || !file.needs().mesh().equals(MeshNeeds.NONE);
     }
 
@@ -221,12 +225,16 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     private Stream<String> missingMeta() {
-        return JobParts.values(spec.json().path("ParameterizedJob").path("MetaRequired"))
+        return JobModel.of(spec).parameters().stream()
+                .flatMap(parameters -> parameters.requiredMeta().stream())
                 .filter(name -> !file.needs().dispatch().meta().containsKey(name));
     }
 
     private boolean lacksPayload() {
-        return text(spec.json().path("ParameterizedJob"), "Payload").equals("required")
+        return JobModel.of(spec)
+                        .parameters()
+                        .filter(JobModel.Parameters::requiresPayload)
+                        .isPresent()
                 && file.needs().dispatch().payload().isEmpty();
     }
 

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.AllocationCheck;
-import io.nonet.scenarios.workload.internal.JobService;
-import io.nonet.scenarios.workload.internal.MeshProxy;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,9 +32,9 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
     static AllocationHealth of(
             RunningJob job,
             Allocation allocation,
-            List<JobService> inConsul,
+            List<ServiceBlock> inConsul,
             List<ServiceInstance> instances,
-            List<JobService> inNomad) {
+            List<ServiceBlock> inNomad) {
         List<String> shortcomings = new ArrayList<>();
         if (!allocation.isRunning()) {
             shortcomings.add(allocation.clientStatus() + taskEvents(allocation));
@@ -50,7 +50,7 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
     }
 
     private static List<String> consulShortcomings(
-            Allocation allocation, JobService service, List<ServiceInstance> instances) {
+            Allocation allocation, ServiceBlock service, List<ServiceInstance> instances) {
         List<ServiceInstance> own = instances.stream()
                 .filter(instance -> service.matches(instance, allocation))
                 .toList();
@@ -59,7 +59,7 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
         }
         if (own.stream().anyMatch(instance -> instance.checks().stream().allMatch(service::accepts))) {
             // Its other check only repeats those of the service.
-            boolean lacksSidecar = service.has(MeshProxy.Kind.PROXY)
+            boolean lacksSidecar = service.has(ProxyBlock.Kind.PROXY)
                     && instances.stream()
                             .noneMatch(proxy -> service.matchesProxy(proxy, allocation)
                                     && proxy.checks().stream()
@@ -81,7 +81,7 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
         return events.isEmpty() ? "" : " (" + events + ")";
     }
 
-    private static String failingChecks(ServiceInstance instance, JobService service) {
+    private static String failingChecks(ServiceInstance instance, ServiceBlock service) {
         return instance.checks().stream()
                 .filter(check -> !service.accepts(check))
                 .map(check -> check.name() + " is " + check.status().label() + ": "
@@ -90,7 +90,7 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
     }
 
     /** Missing and bad results of the checks that Nomad itself runs, for services of provider {@code nomad}. */
-    private static List<String> nomadShortcomings(RunningJob job, Allocation allocation, List<JobService> services) {
+    private static List<String> nomadShortcomings(RunningJob job, Allocation allocation, List<ServiceBlock> services) {
         // A deployment waits for the same number.
         long expected = services.stream()
                 .filter(service -> service.group().equals(allocation.taskGroup()))

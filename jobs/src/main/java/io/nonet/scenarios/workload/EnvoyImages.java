@@ -5,9 +5,9 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class EnvoyImages {
      * @throws EnvironmentUnusableException if an image is not to be had
      */
     public static void provide(Cluster cluster) {
-        provide(cluster, List.of(MeshProxy.SIDECAR_IMAGE, MeshProxy.GATEWAY_IMAGE));
+        provide(cluster, List.of(ProxyBlock.SIDECAR_IMAGE, ProxyBlock.GATEWAY_IMAGE));
         JobImages.providePause(cluster);
     }
 
@@ -34,10 +34,9 @@ public final class EnvoyImages {
     static void provide(Cluster cluster, JobSpec spec) {
         provide(
                 cluster,
-                JobParts.groups(spec).stream()
-                        .flatMap(group -> MeshProxy.in(group).stream())
-                        .filter(MeshProxy::runsInDocker)
-                        .map(MeshProxy::image)
+                JobModel.of(spec).proxies().stream()
+                        .filter(ProxyBlock::runsInDocker)
+                        .map(proxy -> proxy.image().get())
                         .toList());
     }
 

@@ -1,15 +1,16 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.topology.VersionFacts;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -17,15 +18,15 @@ import java.util.Set;
  * Nonet leaves out since they would keep the job from starting.
  */
 final class IgnoredSettings {
-    /** The fields of the block {@code update} that need a deployment. */
+    /** The settings of the block {@code update} that need a deployment. */
     private static final List<String> OF_DEPLOYMENTS = List.of(
-            "AutoPromote",
-            "AutoRevert",
-            "Canary",
-            "HealthCheck",
-            "HealthyDeadline",
-            "MinHealthyTime",
-            "ProgressDeadline");
+            "auto_promote",
+            "auto_revert",
+            "canary",
+            "health_check",
+            "healthy_deadline",
+            "min_healthy_time",
+            "progress_deadline");
 
     /** The job without what Nonet leaves out. */
     final JobSpec spec;
@@ -37,43 +38,42 @@ final class IgnoredSettings {
     /** @param version of Nomad's servers */
     IgnoredSettings(JobSpec given, String version) {
         this.version = version;
-        this.spec = given.with(job -> {
-            for (JsonNode group : job.path("TaskGroups")) {
-                oldDisconnect(group);
-                if (given.type().equals("system")) {
-                    updateOfSystemJob(job.path("Update"), group);
-                }
-                if (VersionFacts.LOGS_IN_TO_CONSUL.holdsFor(version)) {
-                    consulIdentities(group);
-                }
-                if (VersionFacts.IGNORES_LOGS_ENABLED.holdsFor(version)
-                        && group.findValues("LogConfig").stream()
-                                .anyMatch(logs -> !logs.path("Enabled").asBoolean(true))) {
-                    ignores("enabled in logs", group, "Write disabled = true.");
-                }
+        JobModel job = JobModel.of(given);
+        JobEditor editor = new JobEditor(given);
+        for (GroupBlock group : job.groups()) {
+            oldDisconnect(group);
+            if (job.isSystem()) {
+                updateOfSystemJob(job.update(), group);
             }
-        });
+            if (VersionFacts.LOGS_IN_TO_CONSUL.holdsFor(version)) {
+                consulIdentities(group, editor);
+            }
+            if (VersionFacts.IGNORES_LOGS_ENABLED.holdsFor(version) && group.disablesLogs()) {
+                ignores("enabled in logs", group, "Write disabled = true.");
+            }
+        }
+        this.spec = editor.spec();
     }
 
-    private void oldDisconnect(JsonNode group) {
+    private void oldDisconnect(GroupBlock group) {
         if (!VersionFacts.IGNORES_OLD_DISCONNECT.holdsFor(version)) {
             return;
         }
-        if (group.path("MaxClientDisconnect").asLong() > 0) {
+        GroupBlock.Disconnect.Settings older = group.disconnect().older();
+        if (!older.lostAfter().isZero()) {
             ignores("max_client_disconnect", group, "Write disconnect { lost_after = … }.");
         }
-        if (group.path("StopAfterClientDisconnect").asLong() > 0) {
+        if (!older.stopAfter().isZero()) {
             ignores("stop_after_client_disconnect", group, "Write disconnect { stop_on_client_after = … }.");
         }
-        if (group.path("PreventRescheduleOnLost").asBoolean()) {
+        if (!older.replaces()) {
             ignores("prevent_reschedule_on_lost", group, "Write disconnect { replace = false }.");
         }
     }
 
-    private void updateOfSystemJob(JsonNode ofJob, JsonNode group) {
-        JsonNode ofGroup = group.path("Update");
+    private void updateOfSystemJob(Strategy ofJob, GroupBlock group) {
         if (VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(version)) {
-            if (ofJob.path("Stagger").asLong() > 0 || ofGroup.path("Stagger").asLong() > 0) {
+            if (group.update().settings().contains("stagger")) {
                 ignores("stagger", group, "It waits until the new instances are healthy, and for min_healthy_time.");
             }
             return;
@@ -81,35 +81,34 @@ final class IgnoredSettings {
         String remedy =
                 "Before version " + VersionFacts.SYSTEM_DEPLOYMENTS.versions().replace(">= ", "")
                         + " a system job is updated only by max_parallel and stagger in the job's own block.";
-        if (ofGroup.isObject()) {
+        if (group.update().isGiven() && group.update().origin().isIn(group.origin())) {
             ignores("the block update", group, remedy);
         }
-        List<String> unread = OF_DEPLOYMENTS.stream()
-                .filter(field -> !Set.of("", "0", "false").contains(text(ofJob, field)))
-                .map(field -> field.replaceAll("(?<=.)(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT))
-                .toList();
+        List<String> unread =
+                OF_DEPLOYMENTS.stream().filter(ofJob.settings()::contains).toList();
         if (!unread.isEmpty()) {
             warnings.add(
                     "Nomad " + version + " ignores " + String.join(", ", unread) + " in the block update. " + remedy);
         }
     }
 
-    private void consulIdentities(JsonNode group) {
-        for (JsonNode task : group.path("Tasks")) {
-            if (task.path("Identities").findValuesAsText("Name").contains("consul_default")) {
-                ((ArrayNode) task.path("Identities"))
-                        .removeIf(identity -> text(identity, "Name").equals("consul_default"));
-                leavesOutIdentity("consul_default of task " + text(task, "Name"));
+    private void consulIdentities(GroupBlock group, JobEditor editor) {
+        for (TaskBlock task : group.tasks()) {
+            List<Origin> unwanted = task.identities().stream()
+                    .filter(identity -> identity.name().equals("consul_default"))
+                    .map(TaskBlock.Identity::origin)
+                    .toList();
+            if (!unwanted.isEmpty()) {
+                editor.remove(unwanted);
+                leavesOutIdentity("consul_default of task " + task.name());
             }
         }
-        group.findValues("Services").stream()
-                .flatMap(JsonNode::valueStream)
-                .filter(service -> service.hasNonNull("Identity")
-                        && !text(service, "Provider").equals("nomad"))
-                .forEach(service -> {
-                    ((ObjectNode) service).remove("Identity");
-                    leavesOutIdentity("of service " + text(service, "Name"));
-                });
+        for (ServiceBlock service : group.allServices()) {
+            if (service.hasIdentity() && !service.isInNomad()) {
+                editor.at(service.origin()).remove("Identity");
+                leavesOutIdentity("of " + service);
+            }
+        }
     }
 
     private void leavesOutIdentity(String which) {
@@ -118,7 +117,7 @@ final class IgnoredSettings {
                 + " The task gets no token, and needs none.");
     }
 
-    private void ignores(String setting, JsonNode group, String remedy) {
-        warnings.add("Nomad " + version + " ignores " + setting + " in group " + text(group, "Name") + ". " + remedy);
+    private void ignores(String setting, GroupBlock group, String remedy) {
+        warnings.add("Nomad " + version + " ignores " + setting + " in group " + group.name() + ". " + remedy);
     }
 }

@@ -1,9 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
@@ -11,10 +7,13 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
+import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.MeshProxy;
-import io.nonet.scenarios.workload.internal.StandIns;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -61,17 +60,17 @@ final class JobImages {
      * @throws JobFileException if an image is in neither place
      */
     static JobSpec provide(Cluster cluster, JobFile file, JobSpec spec) {
+        JobModel job = JobModel.of(spec);
         Map<TaskImage, String> users = new LinkedHashMap<>();
-        for (JsonNode task : JobParts.tasks(spec)) {
-            String user = file.name() + ": task " + text(task, "Name");
+        for (TaskBlock task : job.tasks()) {
+            String user = file.name() + ": task " + task.name();
             TaskImage.of(task, cluster.topology().offline())
                     .filter(image -> !image.name().equals(StandIns.IMAGE))
                     .ifPresent(image -> users.putIfAbsent(image, user));
         }
         if (file.needs().standIns()) {
             StandIns.install(cluster);
-            if (JobParts.tasks(spec).stream()
-                    .anyMatch(task -> text(task, "Driver").equals("docker"))) {
+            if (job.tasks().stream().anyMatch(task -> task.driver().equals("docker"))) {
                 StandIns.loadImage(cluster);
             }
         }
@@ -79,10 +78,10 @@ final class JobImages {
         users.forEach((image, user) -> provideImage(cluster, image, error -> missing(cluster, image, user, error))
                 .ifPresent(copy -> copies.put(image.name(), copy)));
         EnvoyImages.provide(cluster, spec);
-        if (JobParts.groups(spec).stream().anyMatch(JobImages::needsPause)) {
+        if (job.groups().stream().anyMatch(JobImages::needsPause)) {
             providePause(cluster);
         }
-        return copies.isEmpty() ? spec : spec.with(job -> useCopies(job, copies));
+        return withCopies(spec, copies);
     }
 
     static void providePause(Cluster cluster) {
@@ -90,20 +89,21 @@ final class JobImages {
                 .run(PULL_TIMEOUT, "cannot build the pause image", List.of("bash", "-c", MAKE_PAUSE)));
     }
 
-    private static boolean needsPause(JsonNode group) {
-        return group.path("Networks").findValuesAsText("Mode").contains("bridge")
-                && (group.path("Tasks").findValuesAsText("Driver").contains("docker") || MeshProxy.isIn(group));
+    private static boolean needsPause(GroupBlock group) {
+        return group.isInBridge() && (group.uses("docker") || !group.proxies().isEmpty());
     }
 
-    private static void useCopies(ObjectNode job, Map<String, String> copies) {
-        for (JsonNode group : job.path("TaskGroups")) {
-            for (JsonNode task : group.path("Tasks")) {
-                String copy = copies.get(text(task.path("Config"), "image"));
-                if (copy != null && text(task, "Driver").equals("docker")) {
-                    ((ObjectNode) task.path("Config")).put("image", copy).put("force_pull", false);
-                }
-            }
+    private static JobSpec withCopies(JobSpec spec, Map<String, String> copies) {
+        JobEditor editor = new JobEditor(spec);
+        for (TaskBlock task : JobModel.of(spec).tasks()) {
+            DriverSettings settings = task.settings().get();
+            settings.image()
+                    .filter(any -> task.driver().equals("docker"))
+                    .map(copies::get)
+                    .ifPresent(copy ->
+                            editor.at(settings.origin()).put("image", copy).put("force_pull", false));
         }
+        return editor.spec();
     }
 
     /**
@@ -196,17 +196,16 @@ final class JobImages {
          * Empty for other drivers, and where the image cannot be checked: Nomad loads it from an archive, completes its name on the client,
          * or logs in to its registry, which it cannot offline.
          */
-        static Optional<TaskImage> of(JsonNode task, boolean isOffline) {
-            JsonNode settings = task.path("Config");
-            String name = text(settings, "image");
-            boolean isKnown = text(task, "Driver").equals("docker")
-                    && text(settings, "load").isEmpty()
-                    && (isOffline || settings.path("auth").isEmpty())
+        static Optional<TaskImage> of(TaskBlock task, boolean isOffline) {
+            DriverSettings settings = task.settings().get();
+            String name = settings.image().orElse("");
+            boolean isKnown = task.driver().equals("docker")
+                    && !settings.loadsImage()
+                    && (isOffline || !settings.hasLogin())
                     && !name.isEmpty()
                     && !name.contains("${");
             return isKnown
-                    ? Optional.of(
-                            new TaskImage(name, settings.path("force_pull").asBoolean() || isLatest(name)))
+                    ? Optional.of(new TaskImage(name, settings.forcesPull() || isLatest(name)))
                     : Optional.empty();
         }
 

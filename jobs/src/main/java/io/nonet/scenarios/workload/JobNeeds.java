@@ -2,7 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Namespaces;
 import io.nonet.cluster.Cluster;
-import io.nonet.scenarios.workload.internal.Mounts;
+import io.nonet.jobs.internal.model.Mounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

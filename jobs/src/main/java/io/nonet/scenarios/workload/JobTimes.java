@@ -2,12 +2,13 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.JobService;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Strategy;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Time limits for a job, from the durations in its file. */
@@ -33,8 +34,8 @@ public record JobTimes(JobSpec spec) {
      * @param allocations how many allocations of the job run on the client
      */
     public Duration drainDeadline(int allocations) {
-        Duration all = JobParts.groups(spec).stream()
-                .map(group -> duration(group, "Migrate", "HealthyDeadline").orElse(HEALTHY_DEADLINE))
+        Duration all = job().groups().stream()
+                .map(group -> aboveZero(group.migrate().healthyDeadline()).orElse(HEALTHY_DEADLINE))
                 .reduce(Duration.ZERO, JobTimes::longer)
                 .multipliedBy(allocations);
         return all.compareTo(LONGEST_DRAIN) > 0 ? LONGEST_DRAIN : longer(SHORTEST_DRAIN, all);
@@ -42,8 +43,8 @@ public record JobTimes(JobSpec spec) {
 
     /** How long a new allocation may take to get healthy: the longest {@code healthy_deadline} of {@code update}; zero without one. */
     public Duration startLimit() {
-        return JobParts.groups(spec).stream()
-                .flatMap(group -> duration(group, "Update", "HealthyDeadline").stream())
+        return job().groups().stream()
+                .flatMap(group -> ofUpdate(group, Strategy::healthyDeadline).stream())
                 .reduce(Duration.ZERO, JobTimes::longer);
     }
 
@@ -54,32 +55,35 @@ public record JobTimes(JobSpec spec) {
      */
     public Duration look() {
         return Stream.concat(
-                        JobService.inConsul(spec).stream()
+                        job().servicesInConsul().stream()
                                 .flatMap(service -> service.checks().stream())
                                 .map(check -> check.cycle().multipliedBy(2)),
-                        JobParts.groups(spec).stream()
-                                .filter(group ->
-                                        group.findValues("Services").stream().allMatch(JsonNode::isEmpty))
+                        job().groups().stream()
+                                .filter(group -> group.allServices().isEmpty())
                                 .map(this::minHealthyTime))
                 .reduce(SHORTEST_STABLE_TIME, JobTimes::longer);
     }
 
     /** How long a deployment goes on after all allocations have become healthy: the longest {@code min_healthy_time} of {@code update}. */
     public Duration minHealthyTime() {
-        return JobParts.groups(spec).stream().map(this::minHealthyTime).reduce(Duration.ZERO, JobTimes::longer);
+        return job().groups().stream().map(this::minHealthyTime).reduce(Duration.ZERO, JobTimes::longer);
     }
 
-    private Duration minHealthyTime(JsonNode group) {
-        return duration(group, "Update", "MinHealthyTime").orElse(MIN_HEALTHY_TIME);
+    private Duration minHealthyTime(GroupBlock group) {
+        return ofUpdate(group, Strategy::minHealthyTime).orElse(MIN_HEALTHY_TIME);
     }
 
-    /** A duration from a block of the group, or else of the job. */
-    private Optional<Duration> duration(JsonNode group, String block, String field) {
-        return Stream.of(group, spec.json())
-                .map(part -> part.path(block).path(field).asLong())
-                .filter(nanos -> nanos > 0)
-                .findFirst()
-                .map(Duration::ofNanos);
+    /** A duration from the group's block, or else from the job's. */
+    private Optional<Duration> ofUpdate(GroupBlock group, Function<Strategy, Optional<Duration>> setting) {
+        return aboveZero(setting.apply(group.update())).or(() -> aboveZero(setting.apply(job().update())));
+    }
+
+    private static Optional<Duration> aboveZero(Optional<Duration> time) {
+        return time.filter(given -> given.compareTo(Duration.ZERO) > 0);
+    }
+
+    private JobModel job() {
+        return JobModel.of(spec);
     }
 
     private static Duration longer(Duration a, Duration b) {

@@ -1,17 +1,17 @@
 package io.nonet.scenarios.workload;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -53,7 +53,7 @@ final class JobVolumes {
 
     private final Cluster cluster;
     private final JobNeeds needs;
-    private final JobSpec spec;
+    private final List<GroupBlock> groups;
     private final List<NodeSpec> clients;
     private final List<String> madeUp = new ArrayList<>();
     private boolean isConfigured;
@@ -61,7 +61,7 @@ final class JobVolumes {
     private JobVolumes(Cluster cluster, JobNeeds needs, JobSpec spec) {
         this.cluster = cluster;
         this.needs = needs;
-        this.spec = spec;
+        this.groups = JobModel.of(spec).groups();
         this.clients = cluster.topology().nomadClients();
     }
 
@@ -77,8 +77,8 @@ final class JobVolumes {
 
     private List<String> provide() {
         Set<String> names = new TreeSet<>(needs.hostVolumes().keySet());
-        for (JsonNode group : JobParts.groups(spec)) {
-            names.addAll(Mounts.volumes(group));
+        for (GroupBlock group : groups) {
+            names.addAll(group.hostVolumes());
         }
         names.removeIf(name -> name.isEmpty() || name.startsWith("/"));
         Map<NodeSpec, Map<String, String>> offered = names.isEmpty() ? Map.of() : offered();
@@ -173,9 +173,9 @@ final class JobVolumes {
     /** The first on which all groups that mount the volume may run. */
     private NodeSpec onlyClient(String name) {
         List<NodeSpec> fitting = new ArrayList<>(clients);
-        JobParts.groups(spec).stream()
-                .filter(group -> Mounts.volumes(group).contains(name))
-                .forEach(group -> fitting.retainAll(ClientProperties.allowing(cluster.topology(), spec.json(), group)));
+        groups.stream()
+                .filter(group -> group.hostVolumes().contains(name))
+                .forEach(group -> fitting.retainAll(ClientProperties.allowing(cluster.topology(), group)));
         return fitting.isEmpty() ? clients.get(0) : fitting.get(0);
     }
 
@@ -211,8 +211,8 @@ final class JobVolumes {
                 copy(given, clients.stream().collect(Collectors.toMap(client -> client, client -> folder)));
             }
         });
-        List<String> paths = JobParts.groups(spec).stream()
-                .flatMap(group -> Mounts.paths(group).stream())
+        List<String> paths = groups.stream()
+                .flatMap(group -> group.boundPaths().stream())
                 .distinct()
                 .sorted()
                 .toList();

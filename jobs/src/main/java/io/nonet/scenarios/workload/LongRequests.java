@@ -2,9 +2,9 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
-import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class LongRequests implements AutoCloseable {
     private void send(Timeline timeline, ServiceInstance instance, String path) {
         Target target = Target.of(instance, path);
         ServiceClient client = new ServiceClient(() -> Optional.of(target), proxy.address(), TIMEOUT);
-        String allocation = JobService.allocationId(instance.service().id()).orElseThrow();
+        String allocation = ServiceBlock.allocationId(instance.service().id()).orElseThrow();
         requests.add(CompletableFuture.supplyAsync(
                 () -> {
                     Answered answer = client.request(timeline.nanos(), timeline::nanos);

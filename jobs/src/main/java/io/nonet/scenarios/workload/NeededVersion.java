@@ -1,11 +1,11 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
 import io.nonet.topology.JobSetting.Kind;
@@ -61,17 +61,17 @@ final class NeededVersion {
     }
 
     /** @throws JobFileException if Nomad would take the job, and never start it */
-    void requireFor(JobSpec spec) {
+    void requireFor(JobModel job) {
         List<Use> uses = new ArrayList<>();
-        for (JsonNode task : JobParts.tasks(spec)) {
-            task.path("Config").fieldNames().forEachRemaining(option -> settings(Kind.OPTION)
-                    .filter(setting -> setting.name().equals(text(task, "Driver") + "." + option))
-                    .forEach(setting -> uses.add(
-                            new Use(setting.versions(), "task " + text(task, "Name") + ": " + words(setting)))));
+        for (TaskBlock task : job.tasks()) {
+            task.settings().get().names().forEach(option -> settings(Kind.OPTION)
+                    .filter(setting -> setting.name().equals(task.driver() + "." + option))
+                    .forEach(setting -> uses.add(new Use(
+                            setting.versions(),
+                            task.settings().get().origin().locate("task " + task.name() + ": " + words(setting))))));
         }
-        JsonNode datacenters = spec.json().path("Datacenters");
-        if (!datacenters.isEmpty()
-                && datacenters.valueStream().allMatch(name -> name.asText().contains("*"))) {
+        List<String> datacenters = job.datacenters();
+        if (!datacenters.isEmpty() && datacenters.stream().allMatch(name -> name.contains("*"))) {
             uses.add(new Use(new VersionRange(VersionFacts.DATACENTER_WILDCARDS.versions()), "* in datacenters"));
         }
         needs(uses).ifPresent(needs -> {

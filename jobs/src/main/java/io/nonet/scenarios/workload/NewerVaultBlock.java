@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.outline.HclOutline;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -15,12 +15,13 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.DeploymentChanged;
 import io.nonet.observe.Observation.NodeRegistered;
-import io.nonet.scenarios.workload.internal.JobService;
 import io.nonet.topology.internal.VaultServer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -116,7 +117,7 @@ public class NomadConsulComparison implements AutoCloseable {
         NomadClient nomad = cluster.nomad().inNamespace("*");
         List<Allocation> allocations = nomad.allocations().list();
         List<NodeStub> nodes = nomad.nodes().list();
-        Map<String, List<JobService>> registered = services.byAllocation(allocations);
+        Map<String, List<ServiceBlock>> registered = services.byAllocation(allocations);
         Set<String> ready =
                 nodes.stream().filter(NodeStub::isReady).map(NodeStub::name).collect(toSet());
         List<ServiceInstance> instances = tasksServices(cluster);
@@ -226,7 +227,7 @@ public class NomadConsulComparison implements AutoCloseable {
     static final class JobServiceCache {
         private final Function<String, Optional<JobSpec>> specs;
         /** By job id and version. */
-        private final Map<String, Optional<List<JobService>>> services = new HashMap<>();
+        private final Map<String, Optional<List<ServiceBlock>>> services = new HashMap<>();
 
         /** @param specs returns the newest version of a job by its id; empty if Nomad no longer has the job */
         JobServiceCache(Function<String, Optional<JobSpec>> specs) {
@@ -234,8 +235,8 @@ public class NomadConsulComparison implements AutoCloseable {
         }
 
         /** Services by allocation id. Left out are allocations whose job version was not the newest when it was first seen. */
-        Map<String, List<JobService>> byAllocation(List<Allocation> allocations) {
-            Map<String, List<JobService>> found = new HashMap<>();
+        Map<String, List<ServiceBlock>> byAllocation(List<Allocation> allocations) {
+            Map<String, List<ServiceBlock>> found = new HashMap<>();
             for (Allocation allocation : allocations) {
                 services.computeIfAbsent(allocation.jobId() + " " + allocation.jobVersion(), key -> ask(allocation))
                         .ifPresent(known -> found.put(allocation.id(), known));
@@ -243,10 +244,13 @@ public class NomadConsulComparison implements AutoCloseable {
             return found;
         }
 
-        private Optional<List<JobService>> ask(Allocation allocation) {
+        private Optional<List<ServiceBlock>> ask(Allocation allocation) {
             return specs.apply(allocation.jobId())
-                    .filter(spec -> Objects.equals(spec.json().path("Version").asLong(), allocation.jobVersion()))
-                    .map(JobService::allInConsul);
+                    .map(JobModel::of)
+                    .filter(job -> Objects.equals(job.version(), allocation.jobVersion()))
+                    .map(job -> job.allServices().stream()
+                            .filter(service -> !service.isInNomad())
+                            .toList());
         }
     }
 
@@ -261,7 +265,7 @@ public class NomadConsulComparison implements AutoCloseable {
      */
     record NomadConsulSnapshot(
             List<Allocation> allocations,
-            Map<String, List<JobService>> services,
+            Map<String, List<ServiceBlock>> services,
             Set<String> readyNodes,
             Set<String> aliveNodes,
             List<ServiceInstance> instances) {
@@ -302,7 +306,7 @@ public class NomadConsulComparison implements AutoCloseable {
         }
 
         private Optional<Mismatch> mismatch(ServiceInstance instance, Map<String, Allocation> byId) {
-            Allocation allocation = JobService.allocationId(instance.service().id())
+            Allocation allocation = ServiceBlock.allocationId(instance.service().id())
                     .map(byId::get)
                     .orElse(null);
             Optional<Duration> extraTime = Optional.of(Duration.ZERO);
@@ -330,12 +334,12 @@ public class NomadConsulComparison implements AutoCloseable {
         /** How much longer than usual an instance may pass whose allocation does not run; empty for no limit. */
         private Optional<Duration> maxTimeToFail(ServiceInstance instance, Allocation allocation) {
             boolean restarts = allocation.clientStatus().equals("pending");
-            Optional<JobService> service = serviceOf(instance, allocation).filter(found -> restarts);
+            Optional<ServiceBlock> service = serviceOf(instance, allocation).filter(found -> restarts);
             return service.isPresent() ? service.get().timeToCritical() : Optional.of(Duration.ZERO);
         }
 
         /** The service that an instance belongs to, also as its sidecar proxy. */
-        private Optional<JobService> serviceOf(ServiceInstance instance, Allocation allocation) {
+        private Optional<ServiceBlock> serviceOf(ServiceInstance instance, Allocation allocation) {
             return services.getOrDefault(allocation.id(), List.of()).stream()
                     .filter(service ->
                             service.matches(instance, allocation) || service.matchesProxy(instance, allocation))

@@ -1,19 +1,21 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.JobService;
-import io.nonet.scenarios.workload.internal.Placement;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -152,32 +154,37 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      */
     static JobSpec fitToVersion(Topology topology, JobFile file, JobSpec spec, Consumer<String> warnings) {
         NeededVersion needed = new NeededVersion(file.name(), topology);
-        needed.requireFor(spec);
-        requireOwnNamespaces(topology, file, spec);
+        JobModel job = JobModel.of(spec, file.name(), file.hcl());
+        needed.requireFor(job);
+        requireOwnNamespaces(topology, file, job);
         if (file.isJobInJson()) {
             needed.dropped(spec).ifPresent(warnings);
         }
-        IgnoredSettings ignored = new IgnoredSettings(spec, JobParts.scheduler(topology));
+        IgnoredSettings ignored = new IgnoredSettings(spec, Placement.scheduler(topology));
         ignored.warnings.forEach(warning -> warnings.accept(file.name() + ": " + warning));
         return VaultPolicies.fit(topology, ignored.spec, warning -> warnings.accept(file.name() + ": " + warning));
     }
 
     /** Refuses a container in a namespace of its host, unless the clients allow that or the user's configuration may do so. */
-    private static void requireOwnNamespaces(Topology topology, JobFile file, JobSpec spec) {
+    private static void requireOwnNamespaces(Topology topology, JobFile file, JobModel job) {
         if (!VersionFacts.GUARDS_HOST_NAMESPACES.holdsIn(topology)
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD)) {
             return;
         }
-        for (JsonNode task : JobParts.tasks(spec)) {
-            for (String kind : List.of("pid", "ipc", "uts", "userns")) {
-                String mode = text(task.path("Config"), kind + "_mode");
-                if (text(task, "Driver").equals("docker") && !mode.isEmpty()) {
+        for (TaskBlock task : job.tasks()) {
+            DriverSettings settings = task.settings().get();
+            for (Map.Entry<String, String> mode : settings.namespaceModes().entrySet()) {
+                if (task.driver().equals("docker")) {
                     throw new JobFileException(
-                            ("%s: task %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
+                            ("%s: %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
                                             + " the block plugin \"docker\" of your own clients, with allowed_modes { %3$s = [\"%s\"] };"
                                             + " docs/configuration.md says how")
                                     .formatted(
-                                            file.name(), text(task, "Name"), kind, JobParts.scheduler(topology), mode));
+                                            file.name(),
+                                            settings.origin().locate("task " + task.name()),
+                                            mode.getKey(),
+                                            Placement.scheduler(topology),
+                                            mode.getValue()));
                 }
             }
         }
@@ -186,14 +193,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** Checks that a client has the driver of each task. Nomad itself reports a task without a driver. */
     private static void requireDrivers(Cluster cluster, JobFile file, JobSpec spec) {
         List<NodeStub> clients = cluster.nomad().nodes().list();
-        for (JsonNode task : JobParts.tasks(spec)) {
-            String driver = text(task, "Driver");
+        for (TaskBlock task : JobModel.of(spec).tasks()) {
+            String driver = task.driver();
             if (!driver.isEmpty() && clients.stream().noneMatch(client -> client.hasHealthyDriver(driver))) {
                 Set<String> known = clients.stream()
                         .flatMap(client -> client.drivers().keySet().stream().filter(client::hasHealthyDriver))
                         .collect(Collectors.toCollection(TreeSet::new));
                 throw new JobFileException("%s: task %s needs the driver %s, which no client has; available: %s"
-                        .formatted(file.name(), task.path("Name").asText(), driver, String.join(", ", known)));
+                        .formatted(file.name(), task.name(), driver, String.join(", ", known)));
             }
         }
     }
@@ -212,7 +219,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         }
         Story story = new Story(cluster.timeline());
         eachWarning(plan.warnings()).forEach(warning -> story.warn(file.name() + ": Nomad warns: " + warning));
-        if (spec.json().hasNonNull("Periodic") || spec.json().hasNonNull("ParameterizedJob")) {
+        if (JobModel.of(spec).isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
             plan = file.plan(cluster.nomad(), spec.with(job -> job.remove(List.of("Periodic", "ParameterizedJob"))));
         }
@@ -224,8 +231,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                             .collect(Collectors.joining()));
         }
         Map<String, Integer> counts = new HashMap<>();
-        for (JsonNode group : JobParts.groups(spec)) {
-            String name = text(group, "Name");
+        for (GroupBlock group : JobModel.of(spec).groups()) {
+            String name = group.name();
             counts.put(name, (int) plan.updates(name).place());
         }
         return counts;
@@ -284,7 +291,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The same for each service that has such a check. */
     public List<ServicePage> pages() {
         Map<String, ServicePage> byName = new LinkedHashMap<>();
-        for (JobService service : JobService.inConsul(spec)) {
+        for (ServiceBlock service : JobModel.of(spec).servicesInConsul()) {
             service.requestPath()
                     .map(path -> page(service.name(), path))
                     .filter(page -> page.instances() > 0)
@@ -301,9 +308,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException if the job has no service that fits
      */
     public List<ServicePage> pages(Optional<String> service, Optional<String> path) {
-        List<String> names = JobService.inConsul(spec).stream()
+        List<String> names = JobModel.of(spec).servicesInConsul().stream()
                 .filter(one -> !one.hasVariableInName() && instances(one.name()) > 0)
-                .map(JobService::name)
+                .map(ServiceBlock::name)
                 .distinct()
                 .toList();
         if (service.isPresent() && !names.contains(service.get())) {
@@ -325,24 +332,29 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
 
     /** The job with only the groups that register this service. */
     public JobSpec groupsOf(String service) {
-        Set<String> groups = registrations(service).map(JobService::group).collect(Collectors.toSet());
-        return spec.with(job -> job.withArray("TaskGroups").removeIf(group -> !groups.contains(text(group, "Name"))));
+        Set<String> groups = registrations(service).map(ServiceBlock::group).collect(Collectors.toSet());
+        JobEditor editor = new JobEditor(spec);
+        editor.remove(JobModel.of(spec).groups().stream()
+                .filter(group -> !groups.contains(group.name()))
+                .map(GroupBlock::origin)
+                .toList());
+        return editor.spec();
     }
 
     /** A warning for each service that gets no requests if clients request these pages. Its outages may go unnoticed. */
     public List<String> warnings(List<ServicePage> asked) {
-        Stream<String> inConsul = JobService.inConsul(spec).stream()
+        Stream<String> inConsul = JobModel.of(spec).servicesInConsul().stream()
                 .filter(service -> instances(service.name()) > 0)
                 .filter(service ->
                         asked.stream().noneMatch(page -> page.service().equals(service.name())))
                 .map(service -> untested(service.name()) + whyNotAsked(service));
-        Stream<String> inNomad = JobService.inNomad(spec).stream()
+        Stream<String> inNomad = JobModel.of(spec).servicesInNomad().stream()
                 .filter(service -> instances(service.name()) > 0)
                 .map(service -> untested(service.name()) + "clients find services only in Consul.");
         return Stream.concat(inConsul, inNomad).distinct().toList();
     }
 
-    private String whyNotAsked(JobService service) {
+    private String whyNotAsked(ServiceBlock service) {
         if (service.hasVariableInName()) {
             return "only the Nomad clients know its full name.";
         }
@@ -373,7 +385,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The names of the services that have instances, in Consul or in Nomad. */
     public List<String> services() {
         return registrations()
-                .map(JobService::name)
+                .map(ServiceBlock::name)
                 .distinct()
                 .filter(name -> instances(name) > 0)
                 .toList();
@@ -387,11 +399,12 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                 .toList();
     }
 
-    private Stream<JobService> registrations(String name) {
+    private Stream<ServiceBlock> registrations(String name) {
         return registrations().filter(service -> service.name().equals(name));
     }
 
-    private Stream<JobService> registrations() {
-        return Stream.concat(JobService.inConsul(spec).stream(), JobService.inNomad(spec).stream());
+    private Stream<ServiceBlock> registrations() {
+        return Stream.concat(
+                JobModel.of(spec).servicesInConsul().stream(), JobModel.of(spec).servicesInNomad().stream());
     }
 }

@@ -13,9 +13,10 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.FileErrors;
-import io.nonet.scenarios.workload.internal.JobService;
-import io.nonet.scenarios.workload.internal.MeshProxy;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,11 +75,11 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
      * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
      */
     public RunningJob work(JobNeeds.Dispatch with) {
-        if (spec.json().hasNonNull("Periodic")) {
+        if (JobModel.of(spec).periodic().isPresent()) {
             String evaluation = nomad().jobs().launchPeriodic(id());
             return child(nomad().evaluations().read(evaluation).orElseThrow().jobId());
         }
-        if (!spec.json().hasNonNull("ParameterizedJob")) {
+        if (JobModel.of(spec).parameters().isEmpty()) {
             return this;
         }
         try {
@@ -147,12 +148,12 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
 
     /** The health of all allocations that Nomad still knows. Asks Consul first. */
     public List<AllocationHealth> health() {
-        List<JobService> inConsul = JobService.inConsul(spec);
-        List<JobService> inNomad = JobService.inNomad(spec);
+        List<ServiceBlock> inConsul = JobModel.of(spec).servicesInConsul();
+        List<ServiceBlock> inNomad = JobModel.of(spec).servicesInNomad();
         List<ServiceInstance> instances = inConsul.stream()
                 .flatMap(service -> namesInConsul(service).stream()
-                        .flatMap(name -> service.has(MeshProxy.Kind.PROXY)
-                                ? Stream.of(name, name + JobService.SIDECAR)
+                        .flatMap(name -> service.has(ProxyBlock.Kind.PROXY)
+                                ? Stream.of(name, name + ServiceBlock.SIDECAR)
                                 : Stream.of(name)))
                 .distinct()
                 .flatMap(name -> cluster.consul().health().service(name).stream())
@@ -170,7 +171,7 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
                 .toList();
     }
 
-    private Collection<String> namesInConsul(JobService service) {
+    private Collection<String> namesInConsul(ServiceBlock service) {
         return service.hasVariableInName()
                 ? cluster.consul().catalog().services().keySet().stream()
                         .filter(service::mayBeNamed)
@@ -204,8 +205,8 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
 
     /** The names of the job's services in Consul. Variables that only clients know are left, such as <code>${meta.rack}</code>. */
     public List<String> services() {
-        return JobService.inConsul(spec).stream()
-                .map(JobService::name)
+        return JobModel.of(spec).servicesInConsul().stream()
+                .map(ServiceBlock::name)
                 .distinct()
                 .toList();
     }
@@ -215,13 +216,13 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
      * {@code nomad} its allocation must be healthy.
      */
     public Set<String> servicesDown() {
-        List<JobService> inConsul = JobService.inConsul(spec);
-        List<JobService> inNomad = JobService.inNomad(spec);
+        List<ServiceBlock> inConsul = JobModel.of(spec).servicesInConsul();
+        List<ServiceBlock> inNomad = JobModel.of(spec).servicesInNomad();
         List<String> healthyGroups = inNomad.isEmpty()
                 ? List.of()
                 : healthy().stream().map(Allocation::taskGroup).toList();
         Set<String> down = Stream.concat(inConsul.stream(), inNomad.stream())
-                .map(JobService::name)
+                .map(ServiceBlock::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         List<Allocation> allocations = inConsul.isEmpty() ? List.of() : allocations();
         inConsul.stream()
@@ -234,7 +235,7 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
     }
 
     /** Only instances of these allocations count: a name with a variable also matches other services. */
-    private boolean hasPassingInstance(JobService service, List<Allocation> allocations) {
+    private boolean hasPassingInstance(ServiceBlock service, List<Allocation> allocations) {
         return namesInConsul(service).stream()
                 .flatMap(name -> cluster.consul().health().passing(name).stream())
                 .anyMatch(instance -> allocations.stream().anyMatch(one -> service.matches(instance, one)));

@@ -1,16 +1,13 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Allocations.Output;
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
-import io.nonet.scenarios.workload.internal.Engines;
-import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.vault.Engines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -223,7 +220,7 @@ public final class StartWatch {
         }
         // Another task of the job may write what the template waits for; without one nobody will.
         if (cause(state).filter(event -> event.type().equals(TEMPLATE)).isPresent()) {
-            return JobParts.tasks(job.spec()).size() == 1;
+            return JobModel.of(job.spec()).tasks().size() == 1;
         }
         boolean restarts = !state.failed() && !mentions(state, WAITS_FOR_INTERVAL);
         return !restarts && (ends >= MAX_ENDS || !isRescheduled(group));
@@ -238,18 +235,14 @@ public final class StartWatch {
 
     /** By {@code reschedule} of the group, or else of the job. By default Nomad reschedules services and batch jobs. */
     private boolean isRescheduled(String group) {
-        JobSpec spec = job.spec();
-        if (spec.type().startsWith("sys")) {
-            return false;
-        }
-        JsonNode policy = JobParts.groups(spec).stream()
-                .filter(found -> text(found, "Name").equals(group))
-                .map(found -> found.path("ReschedulePolicy"))
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElseGet(() -> spec.json().path("Reschedule"));
-        boolean unlimited = policy.path("Unlimited").asBoolean(spec.type().equals("service"));
-        return unlimited || policy.path("Attempts").asInt(1) > 0;
+        JobModel model = JobModel.of(job.spec());
+        return !model.isEverywhere()
+                && model.groups().stream()
+                        .filter(found -> found.name().equals(group))
+                        .map(GroupBlock::reschedule)
+                        .allMatch(policy ->
+                                policy.isUnlimited().orElse(model.type().equals("service"))
+                                        || policy.attempts().orElse(1) > 0);
     }
 
     private static Optional<Event> last(List<Event> events) {

@@ -1,16 +1,16 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.scenarios.workload.internal.Constraint;
-import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.outline.HclOutline;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,8 +49,6 @@ enum TemplateLanguage {
     private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
     private static final Pattern BEFORE_COMMENT = Pattern.compile("^((?:[^\"#]++|" + QUOTED + ")*+)#.*");
     private static final Pattern LINE_OF_ERROR = Pattern.compile(":(\\d{1,9}),\\d");
-    /** Fields of a job in which no template of a task belongs. */
-    private static final List<String> NAMES = List.of("ID", "Region", "Namespace", "Datacenters", "NodePool", "Type");
 
     private final String words;
     private final Pattern sign;
@@ -91,27 +89,27 @@ enum TemplateLanguage {
 
     /** The same for a file that Nomad parses, since the gaps are all in its texts. */
     static Optional<String> ofParsed(JobFile file, JobSpec spec) {
-        JsonNode job = spec.json();
-        List<String> texts = new ArrayList<>(NAMES.stream()
-                .flatMap(field -> JobParts.values(job.path(field)))
-                .toList());
-        for (JsonNode group : job.path("TaskGroups")) {
-            texts.add(text(group, "Name"));
-            Constraint.blocks(job, group, "Constraints").forEach(constraint -> texts.add(text(constraint, "RTarget")));
-            texts.addAll(group.path("Volumes").findValuesAsText("Source"));
+        JobModel job = JobModel.of(spec);
+        // No template of a task belongs in any of these.
+        List<String> texts =
+                new ArrayList<>(List.of(job.id(), job.region(), job.namespace(), job.nodePool(), job.type()));
+        texts.addAll(job.datacenters());
+        for (GroupBlock group : job.groups()) {
+            texts.add(group.name());
+            group.placement().constraints().forEach(constraint -> texts.add(constraint.right()));
+            group.volumes().forEach(volume -> texts.add(volume.source()));
             // Here clients fill in ${…}.
             Stream.concat(
-                            JobParts.ofGroupAndTasks(group, "Services").stream().map(service -> text(service, "Name")),
-                            group.findValues("volumes").stream().flatMap(JobParts::values))
+                            group.allServices().stream().map(ServiceBlock::name),
+                            group.tasks().stream().flatMap(task -> task.settings().get().volumes().stream()))
                     .forEach(text -> texts.add(text.replace("${", "")));
-            for (JsonNode task : group.path("Tasks")) {
-                texts.addAll(List.of(text(task, "Name"), text(task, "Driver")));
+            for (TaskBlock task : group.tasks()) {
+                texts.addAll(List.of(task.name(), task.driver()));
                 // A client completes the name of an image from the task's environment.
-                boolean setsVariables =
-                        task.path("Templates").findValuesAsText("Envvars").contains("true");
-                String image = text(task.path("Config"), "image");
-                for (Map.Entry<String, JsonNode> variable : task.path("Env").properties()) {
-                    image = image.replace("${" + variable.getKey() + "}", "");
+                boolean setsVariables = task.templates().stream().anyMatch(TemplateBlock::isEnvironment);
+                String image = task.settings().get().image().orElse("");
+                for (String variable : task.environment().get().keySet()) {
+                    image = image.replace("${" + variable + "}", "");
                 }
                 texts.add(setsVariables ? image.replace("${", "") : image);
             }
@@ -120,11 +118,12 @@ enum TemplateLanguage {
     }
 
     /** A doubt about a job that has a whole template or variable like <code>${config}</code>. It runs, but probably not as it is meant to. */
-    static Optional<String> doubt(JobSpec spec) {
-        return JobParts.tasks(spec).stream()
+    static Optional<String> doubt(JobModel job) {
+        return job.tasks().stream()
                 .flatMap(task -> Stream.concat(
-                        JobParts.values(task.path("Env")),
-                        task.path("Templates").findValuesAsText("EmbeddedTmpl").stream()))
+                        task.environment().get().values().stream(),
+                        task.templates().stream()
+                                .map(template -> template.content().get().text())))
                 .map(String::strip)
                 .filter(text -> text.matches("\\$\\{[a-z]\\w*}"))
                 .findFirst()
@@ -132,8 +131,9 @@ enum TemplateLanguage {
                         + ", and stays as it is. Render it: " + TERRAFORM.command.replace("%s", "FILE"))
                 .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of " + JINJA.words
                                 + ". Render it: " + JINJA.command.replace("%s", "FILE"))
-                        .filter(any -> spec.json().findValuesAsText("EmbeddedTmpl").stream()
-                                .anyMatch(text -> text.contains("{% include "))));
+                        .filter(any -> job.templates().stream()
+                                .anyMatch(template ->
+                                        template.content().get().text().contains("{% include "))));
     }
 
     private static Optional<String> explain(JobFile file, List<String> texts) {

@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Map.entry;
 
+import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.scenarios.workload.internal.Engines;
+import io.nonet.jobs.internal.vault.Engines;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;

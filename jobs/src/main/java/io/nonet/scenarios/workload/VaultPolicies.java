@@ -1,21 +1,21 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.model.VaultBlock;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.jobs.internal.template.SecretRead;
-import io.nonet.scenarios.workload.internal.Engines;
-import io.nonet.scenarios.workload.internal.Engines.Secret;
-import io.nonet.scenarios.workload.internal.JobParts;
+import io.nonet.jobs.internal.values.Texts;
+import io.nonet.jobs.internal.vault.Engines;
+import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
@@ -40,69 +40,64 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
 
     /** The job with blocks {@code vault} that this cluster's Nomad gets tokens for. */
     static JobSpec fit(Topology topology, JobSpec spec, Consumer<String> warnings) {
-        return spec.with(job -> job.path("TaskGroups")
-                .forEach(group -> JobParts.blocks(group, "Tasks").forEach(task -> {
-                    if (task.get("Vault") instanceof ObjectNode block) {
-                        fit(topology, task, block, warnings);
-                    }
-                })));
+        JobEditor editor = new JobEditor(spec);
+        JobModel.of(spec).tasks().forEach(task -> task.vault()
+                .ifPresent(block -> fit(topology, editor, task, block, warnings)));
+        return editor.spec();
     }
 
-    private static void fit(Topology topology, ObjectNode task, ObjectNode block, Consumer<String> warnings) {
-        if (!text(block, "Namespace").isEmpty() || !text(block, "Cluster").matches("|default")) {
+    private static void fit(
+            Topology topology, JobEditor editor, TaskBlock task, VaultBlock block, Consumer<String> warnings) {
+        ObjectNode json = editor.at(block.origin());
+        if (!block.namespace().isEmpty() || !block.cluster().matches("|default")) {
             warnings.accept("namespace and cluster in the block vault are left out: they need Enterprise editions.");
-            block.remove(List.of("Namespace", "Cluster"));
+            json.remove(List.of("Namespace", "Cluster"));
         }
         if (VaultAccess.usesIdentities(topology)) {
             warnings.accept(
                     "its tasks log in to Vault by workload identities. Nonet's set-up of those was read in the vendors' documents, not run.");
-            if (text(block, "Role").isEmpty() && !block.path("Policies").isEmpty()) {
-                warnings.accept(VersionFacts.VAULT_NEEDS_IDENTITIES.about(JobParts.scheduler(topology))
+            if (block.role().isEmpty() && !block.policies().isEmpty()) {
+                warnings.accept(VersionFacts.VAULT_NEEDS_IDENTITIES.about(Placement.scheduler(topology))
                         + " Here its tasks get a role with those policies.");
-                block.put("Role", "nonet-" + Integer.toHexString(policies(block).hashCode()));
+                json.put("Role", "nonet-" + Integer.toHexString(policies(block).hashCode()));
             }
             return;
         }
-        if (block.path("Policies").isEmpty()) {
+        if (block.policies().isEmpty()) {
             String policy = policies(block).get(0);
             warnings.accept("a block vault has no policies, as for a workload identity. On Nomad "
-                    + JobParts.scheduler(topology) + " it gets a token with the policy " + policy + " instead.");
-            block.putArray("Policies").add(policy);
+                    + Placement.scheduler(topology) + " it gets a token with the policy " + policy + " instead.");
+            json.putArray("Policies").add(policy);
         }
-        if (task.get("Identities") instanceof ArrayNode identities) {
-            identities.removeIf(VaultPolicies::isForVault);
-        }
-    }
-
-    private static boolean isForVault(JsonNode identity) {
-        return text(identity, "Name").startsWith("vault_");
+        editor.remove(task.identities().stream()
+                .filter(TaskBlock.Identity::isForVault)
+                .map(TaskBlock.Identity::origin)
+                .toList());
     }
 
     /** Those that it names, or else one of the name of its role. */
-    private static List<String> policies(JsonNode block) {
-        return (block.path("Policies").isEmpty() ? Stream.of(role(block)) : JobParts.values(block.path("Policies")))
+    private static List<String> policies(VaultBlock block) {
+        return (block.policies().isEmpty() ? Stream.of(role(block)) : block.policies().stream())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
     }
 
-    private static String role(JsonNode block) {
-        return text(block, "Role").isEmpty() ? VaultAccess.USUAL_ROLE : text(block, "Role");
+    private static String role(VaultBlock block) {
+        return block.role().isEmpty() ? VaultAccess.USUAL_ROLE : block.role();
     }
 
     /** Returns what the user's own policies deny to a template. */
     List<String> provide(JobSpec spec) {
         texts.forEach(vault()::putPolicy);
         List<String> denied = new ArrayList<>();
-        JobModel.of(spec).tasks().stream()
-                .filter(TaskBlock::usesVault)
-                .forEach(task ->
-                        denied.addAll(provide(spec.json().at(task.origin().pointer()), task.secretReads())));
+        JobModel.of(spec).tasks().forEach(task -> task.vault().ifPresent(block -> denied.addAll(provide(task, block))));
         return denied;
     }
 
-    private List<String> provide(JsonNode task, List<SecretRead> reads) {
+    private List<String> provide(TaskBlock task, VaultBlock block) {
+        List<SecretRead> reads = task.secretReads();
         // Nomad says what is wrong with the others.
-        List<String> names = policies(task.path("Vault")).stream()
+        List<String> names = policies(block).stream()
                 .filter(name -> !name.equals("root") && Engines.isPath("policies/" + name))
                 .toList();
         List<String> rules = rules(task, reads);
@@ -117,29 +112,27 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
             }
         }
         if (VaultAccess.usesIdentities(cluster.topology())) {
-            List<String> audiences = task.path("Identities")
-                    .valueStream()
-                    .filter(VaultPolicies::isForVault)
-                    .flatMap(identity -> JobParts.values(identity.path("Audience")))
+            List<String> audiences = task.identities().stream()
+                    .filter(TaskBlock.Identity::isForVault)
+                    .flatMap(identity -> identity.audiences().stream())
                     .toList();
-            new WorkloadIdentities(vault()).addToRole(role(task.path("Vault")), names, audiences);
+            new WorkloadIdentities(vault()).addToRole(role(block), names, audiences);
         }
         return names.isEmpty()
                 ? List.of()
                 : denied(names, reads).stream()
-                        .map(path -> "task " + text(task, "Name") + " reads " + path + ", which its policies deny: "
+                        .map(path -> "task " + task.name() + " reads " + path + ", which its policies deny: "
                                 + String.join(", ", names))
                         .toList();
     }
 
-    private List<String> rules(JsonNode task, List<SecretRead> reads) {
+    private List<String> rules(TaskBlock task, List<SecretRead> reads) {
         Stream<String> ofTemplates = reads.stream()
                 .filter(read -> !read.path.startsWith(SecretRead.UNKNOWN))
                 .map(read -> rule(path(read).replaceFirst("\\*.*", "*"), capability(read)));
         boolean readsUnseen = reads.isEmpty()
                 || reads.stream().anyMatch(SecretRead::isComputed)
-                || task.path("Templates").valueStream().anyMatch(template -> !text(template, "SourcePath")
-                        .isEmpty());
+                || task.templates().stream().anyMatch(TemplateBlock::isInFile);
         return Stream.concat(
                         ofTemplates,
                         given.stream().filter(any -> readsUnseen).map(secret -> rule(secret.path(), "read")))
@@ -180,7 +173,7 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
                 .asText();
         return reads.stream()
                 .filter(read -> read.isCertain && !read.isComputed() && !read.lists() && Engines.isPath(read.path))
-                .filter(read -> JobParts.values(
+                .filter(read -> Texts.in(
                                 vault().write("sys/capabilities", Map.of("token", token, "paths", List.of(path(read))))
                                         .at("/data/capabilities"))
                         .noneMatch(capability(read)::equals))

@@ -1,7 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import static io.nonet.scenarios.workload.internal.JobParts.text;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiException;
@@ -13,11 +11,11 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.values.Texts;
+import io.nonet.jobs.internal.vault.Engines;
+import io.nonet.jobs.internal.vault.Engines.Secret;
+import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
-import io.nonet.scenarios.workload.internal.Engines;
-import io.nonet.scenarios.workload.internal.Engines.Secret;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.JobSecrets;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +140,7 @@ final class VaultSetUp {
                 hideBelow(mount, version, folder + name);
             } else {
                 new Secret(mount, version, folder + name).read(vault).ifPresent(values -> cluster.timeline()
-                        .keepSecret(job.file().toHide(JobParts.values(values))));
+                        .keepSecret(job.file().toHide(Texts.in(values))));
             }
         }
     }
@@ -151,7 +149,7 @@ final class VaultSetUp {
     private Engines mount() {
         Map<String, JsonNode> certain = vault.mounts();
         List<String> guessed = certain.entrySet().stream()
-                .filter(engine -> text(engine.getValue(), "description").equals(GUESSED))
+                .filter(engine -> engine.getValue().path("description").asText().equals(GUESSED))
                 .map(Map.Entry::getKey)
                 .toList();
         guessed.forEach(certain::remove);

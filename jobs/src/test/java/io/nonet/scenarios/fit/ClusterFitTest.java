@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -185,9 +185,7 @@ class ClusterFitTest {
 
     private static List<NodeSpec> allowing(FittedCluster fitted, AdaptedJob job) {
         return ClientProperties.allowing(
-                fitted.topology(),
-                job.spec().json(),
-                JobParts.groups(job.spec()).get(0));
+                fitted.topology(), JobModel.of(job.spec()).groups().get(0));
     }
 
     private static ClusterFit from(Topology base) {
@@ -209,7 +207,7 @@ class ClusterFitTest {
 
     private static AdaptedJob job(JobNeeds needs, String ofJob, String ofGroup) {
         ObjectNode fields =
-                (ObjectNode) JobParts.groups(TestingJob.job("{" + ofJob + "}")).get(0);
+                (ObjectNode) TestingJob.job("{" + ofJob + "}").json().at("/TaskGroups/0");
         JobSpec spec = TestingJob.job("{'Name': 'web', " + ofGroup + "}").with(job -> job.setAll(fields));
         return AdaptedJob.of(new JobFile("shop.nomad", "").withNeeds(needs), any -> spec);
     }

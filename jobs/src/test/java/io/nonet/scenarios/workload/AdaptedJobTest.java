@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.placement.ClosedPorts;
+import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.internal.ClosedPorts;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,18 @@ class AdaptedJobTest {
                 .singleElement()
                 .asString()
                 .contains(words);
+    }
+
+    @Test
+    void anObstacleHasTheLineOfItsBlock() {
+        JobFile file = new JobFile("my.nomad", "job \"shop\" {\n task \"main\" {\n  artifact {}\n }\n}");
+        JobSpec spec =
+                TestingJob.job("{'Name': 'main', 'Tasks': [{'Name': 'main', 'Driver': 'qemu', 'Artifacts': [{}]}]}");
+
+        assertThat(AdaptedJob.of(file, any -> spec).obstacles(OFFLINE))
+                .satisfiesExactly(
+                        driver -> assertThat(driver).contains("line 2", "qemu"),
+                        artifact -> assertThat(artifact).contains("line 3", "artifact"));
     }
 
     @Test
@@ -107,7 +120,7 @@ class AdaptedJobTest {
         {'Networks': [{'DynamicPorts': [{'Label': 'web'}]}], 'Services': [{'PortLabel': 'web', 'Checks': [{'Type': 'tcp'}]}],
          'Tasks': [{'Driver': 'docker', 'Config': {%s}}]}""".formatted(settings));
 
-        assertThat(ClosedPorts.of(spec)).hasSize(closed);
+        assertThat(ClosedPorts.of(JobModel.of(spec))).hasSize(closed);
     }
 
     @Test
@@ -141,8 +154,7 @@ class AdaptedJobTest {
                   {'Name': 'exporter', 'Driver': 'raw_exec', 'Config': {'command': 'a'}, 'Services': [{'PortLabel': 'stats', 'Checks': [{'Protocol': 'https'}]}]}]""").spec().json().at("/TaskGroups/0/Tasks");
 
         assertThat(tasks)
-                .extracting(
-                        task -> JobParts.values(task.at("/Config/args")).skip(1).toList())
+                .extracting(task -> Texts.in(task.at("/Config/args")).skip(1).toList())
                 .containsExactly(List.of(), List.of("NOMAD_HOST_PORT_web_ui:"), List.of("NOMAD_HOST_PORT_stats:ssl"));
     }
 

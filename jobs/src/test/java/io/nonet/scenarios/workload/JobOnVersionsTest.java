@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
@@ -168,8 +169,8 @@ class JobOnVersionsTest {
     void refusesWhatOnlyNewerVersionsHaveAndNonetLacks() {
         JobSpec spec = group("'Volumes':{'a':{'Name':'a','Sticky':true}},'Tasks':[{'Secrets':[{'Provider':'aws'}]}]");
 
-        assertThat(String.join(" ", Obstacles.unsupported(spec))).contains("sticky", "secret");
-        assertThat(Obstacles.unsupported(group("'Tasks':[{'Secrets':[{'Provider':'nomad'}]}]")))
+        assertThat(String.join(" ", Obstacles.unsupported(JobModel.of(spec)))).contains("sticky", "secret");
+        assertThat(Obstacles.unsupported(JobModel.of(group("'Tasks':[{'Secrets':[{'Provider':'nomad'}]}]"))))
                 .isEmpty();
     }
 
@@ -187,8 +188,10 @@ class JobOnVersionsTest {
     void ourOwnTasksOfRawExecHaveEnoughMemory() throws IOException {
         Pattern task = Pattern.compile("(?s)driver +?= \"raw_exec\".*?memory += (\\d+)");
         Map<String, Integer> least = new TreeMap<>();
-        for (String folder :
-                List.of("src/main/resources/jobs", "../chaos/src/main/resources/jobs", "../examples/own-job-test")) {
+        for (String folder : List.of(
+                "../scenarios/src/main/resources/jobs",
+                "../chaos/src/main/resources/jobs",
+                "../examples/own-job-test")) {
             try (Stream<Path> files = Files.list(Path.of(folder))) {
                 for (Path file :
                         files.filter(one -> one.toString().contains(".nomad")).toList()) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.NomadConsulComparison.JobServiceCache;
-import io.nonet.scenarios.workload.internal.JobService;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class JobServiceCacheTest {
 
     private List<String> names() {
         return services.byAllocation(List.of(OF_VERSION_0)).get(FIRST).stream()
-                .map(JobService::name)
+                .map(ServiceBlock::name)
                 .toList();
     }
 }

@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.NomadConsulComparison.Mismatch;
 import io.nonet.scenarios.workload.NomadConsulComparison.NomadConsulSnapshot;
-import io.nonet.scenarios.workload.internal.JobService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NomadConsulSnapshotTest {
-    private static final List<JobService> SERVICES = JobService.allInConsul(job("""
+    private static final List<ServiceBlock> SERVICES = services(job("""
             {'Name': 'web', 'Services': [{'Name': 'shop-web', 'PortLabel': 'http', 'Checks': [
               {'Type': 'http', 'Path': '/', 'Interval': 10000000000, 'Timeout': 2000000000},
               {'Type': 'tcp', 'Interval': 1000000000, 'Timeout': 1000000000}]}]},
@@ -110,7 +112,7 @@ class NomadConsulSnapshotTest {
 
     @Test
     void acceptsAnyTextInPlaceOfAVariable() {
-        List<JobService> services = JobService.allInConsul(
+        List<ServiceBlock> services = services(
                 job("{'Name': 'web', 'Services': [{'Name': 'shop-${meta.rack}', 'PortLabel': '${NOMAD_META_port}'}]}"));
 
         assertThat(mismatches(Map.of(FIRST, services), List.of(WEB), named(FIRST, "-group-web-shop-7-8080")))
@@ -119,7 +121,7 @@ class NomadConsulSnapshotTest {
 
     @Test
     void acceptsServicesOfAPrestartTask() {
-        List<JobService> services = JobService.allInConsul(job("""
+        List<ServiceBlock> services = services(job("""
                 {'Name': 'web', 'Tasks': [{'Name': 'before', 'Lifecycle': {'Hook': 'prestart'},
                  'Services': [{'Name': 'short', 'PortLabel': 'http'}]}]}"""));
 
@@ -138,7 +140,7 @@ class NomadConsulSnapshotTest {
     }
 
     private static Set<Mismatch> mismatches(
-            Map<String, List<JobService>> services, List<Allocation> allocations, ServiceInstance... instances) {
+            Map<String, List<ServiceBlock>> services, List<Allocation> allocations, ServiceInstance... instances) {
         return new NomadConsulSnapshot(allocations, services, Set.of("c"), Set.of("c"), List.of(instances))
                 .mismatches();
     }
@@ -149,5 +151,9 @@ class NomadConsulSnapshotTest {
 
     private static ServiceInstance named(String allocation, String end) {
         return TestingJob.instance("_nomad-task-" + allocation + end, "any", CheckStatus.PASSING);
+    }
+
+    private static List<ServiceBlock> services(JobSpec job) {
+        return JobModel.of(job).allServices();
     }
 }

@@ -9,9 +9,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.PlacementFailure;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +126,7 @@ class PlannedJobTest {
     void aServiceHasTheGroupsThatRegisterIt() {
         JobSpec spec = TestingJob.job("{'Name': 'web', 'Services': [{'Name': 'shop'}]}, {'Name': 'worker'}");
 
-        assertThat(JobParts.groups(new PlannedJob(spec, Map.of()).groupsOf("shop")))
+        assertThat(new PlannedJob(spec, Map.of()).groupsOf("shop").json().path("TaskGroups"))
                 .extracting(group -> group.path("Name").asText())
                 .containsExactly("web");
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.JobImages.TaskImage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,7 @@ class TaskImageTest {
         "shop:latest@sha256:12, true"
     })
     void pullsTheLatestTagEachTime(String name, boolean alwaysPulled) {
-        assertThat(TaskImage.of(task("docker", name), false)).contains(new TaskImage(name, alwaysPulled));
+        assertThat(image(task("docker", name), false)).contains(new TaskImage(name, alwaysPulled));
     }
 
     @ParameterizedTest
@@ -49,8 +52,7 @@ class TaskImageTest {
         "shop:1@sha256:12, shop:copy"
     })
     void givesACopyANameThatClientsDoNotPull(String name, String copy) {
-        assertThat(TaskImage.of(task("docker", name), false).map(TaskImage::copyName))
-                .contains(copy);
+        assertThat(image(task("docker", name), false).map(TaskImage::copyName)).contains(copy);
     }
 
     @Test
@@ -58,7 +60,7 @@ class TaskImageTest {
         ObjectNode task = task("docker", "shop:1");
         task.withObject("/Config").put("force_pull", true);
 
-        assertThat(TaskImage.of(task, false)).map(TaskImage::alwaysPulled).contains(true);
+        assertThat(image(task, false)).map(TaskImage::alwaysPulled).contains(true);
     }
 
     @Test
@@ -69,15 +71,21 @@ class TaskImageTest {
         ObjectNode guarded = task("docker", "registry:5000/shop:1");
         guarded.withObject("/Config").putArray("auth").addObject().put("username", "shop");
 
-        assertThat(TaskImage.of(loaded, false)).isEqualTo(Optional.empty());
-        assertThat(TaskImage.of(guarded, false)).isEmpty();
-        assertThat(TaskImage.of(task("docker", "shop:${meta.version}"), false)).isEmpty();
-        assertThat(TaskImage.of(task("exec", "shop"), false)).isEmpty();
+        assertThat(image(loaded, false)).isEqualTo(Optional.empty());
+        assertThat(image(guarded, false)).isEmpty();
+        assertThat(image(task("docker", "shop:${meta.version}"), false)).isEmpty();
+        assertThat(image(task("exec", "shop"), false)).isEmpty();
     }
 
     private static ObjectNode task(String driver, String image) {
         ObjectNode task = JsonNodeFactory.instance.objectNode().put("Driver", driver);
         task.putObject("Config").put("image", image);
         return task;
+    }
+
+    private static Optional<TaskImage> image(ObjectNode task, boolean isOffline) {
+        JobSpec job = TestingJob.job("{}")
+                .with(json -> json.withArray("/TaskGroups/0/Tasks").add(task));
+        return TaskImage.of(JobModel.of(job).tasks().get(0), isOffline);
     }
 }

@@ -8,12 +8,13 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.standin.ProgramImage;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
-import io.nonet.scenarios.workload.internal.ProgramImage;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.observe.Task;
 import java.time.Duration;
@@ -146,7 +147,7 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
     }
 
     private void awaitEnded(RunningJob job) {
-        int tasks = job.spec().json().path("TaskGroups").size();
+        int tasks = JobModel.of(job.spec()).groups().size();
         step(
                 "wait until all tasks of " + job.id() + " have ended",
                 await("end of " + job.id(), START_TIMEOUT.plus(SOON)),
@@ -188,7 +189,7 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
      * client's total ({@code drivers/docker/driver.go}).
      */
     private double hardLimit(Node client, JobSpec job) {
-        return job.json().at("/TaskGroups/0/Tasks/0/Resources/CPU").asLong()
+        return JobModel.of(job).tasks().get(0).resources().megahertz().orElseThrow()
                 / Double.parseDouble(attribute(client, "cpu.totalcompute"))
                 * Long.parseLong(attribute(client, "cpu.numcores"));
     }

@@ -14,6 +14,7 @@ import io.nonet.client.ApiException;
 import io.nonet.client.Json;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.WorkloadIdentities;
+import io.nonet.jobs.internal.values.Texts;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.JobTried;
@@ -25,7 +26,6 @@ import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.VaultNeeds;
-import io.nonet.scenarios.workload.internal.JobParts;
 import io.nonet.trial.internal.observe.Task;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -197,7 +197,7 @@ class VaultIT {
         Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.getPrivate());
         signature.update(text.getBytes(UTF_8));
-        return JobParts.values(cluster.vault()
+        return Texts.in(cluster.vault()
                         .client()
                         .withToken("")
                         .write(

@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.jobs.internal.values.Texts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -44,11 +45,7 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
 
     /** All texts below a field. */
     List<String> texts(String path) {
-        return texts(json.at("/" + path)).toList();
-    }
-
-    private static Stream<String> texts(JsonNode json) {
-        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Block::texts);
+        return Texts.in(json.at("/" + path)).toList();
     }
 
     /** The fields of an object, as texts. */
@@ -56,6 +53,20 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
         Map<String, String> fields = new LinkedHashMap<>();
         json.at("/" + path).forEachEntry((name, value) -> fields.put(name, value.asText("")));
         return Collections.unmodifiableMap(fields);
+    }
+
+    /** The texts of all fields of this name, at any depth. */
+    List<String> findTexts(String field) {
+        return json.findValues(field).stream().map(value -> value.asText("")).toList();
+    }
+
+    /** Whether a list or an object has anything in it. */
+    boolean hasAny(String path) {
+        return !json.at("/" + path).isEmpty();
+    }
+
+    Optional<Block> givenBlock(String path) {
+        return Optional.of(block(path)).filter(Block::exists);
     }
 
     Optional<String> givenText(String path) {

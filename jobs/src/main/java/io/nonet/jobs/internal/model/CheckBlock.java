@@ -30,7 +30,8 @@ public record CheckBlock(
         Duration cycle,
         Duration timeToCritical,
         Optional<Integer> restartLimit,
-        Hidden<Request> request) {
+        Hidden<Request> request,
+        boolean acceptsAnyCertificate) {
     /**
      * What it sends. A text that the file leaves out is empty.
      *

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param count the number of its instances; for a system job that on each client
  * @param mostInstances {@code max} of its block {@code scaling}
  * @param services its own, without those of its tasks
- * @param isSpread whether it has a block {@code spread}
+ * @param disablesLogs whether a task or proxy has {@code enabled = false} in {@code logs}
  */
 public record GroupBlock(
         Origin origin,
@@ -33,7 +34,8 @@ public record GroupBlock(
         Strategy migrate,
         Reschedule reschedule,
         Disconnect disconnect,
-        boolean isSpread) {
+        PlacementRules placement,
+        boolean disablesLogs) {
     public GroupBlock {
         networks = List.copyOf(networks);
         volumes = List.copyOf(volumes);
@@ -41,13 +43,36 @@ public record GroupBlock(
         tasks = List.copyOf(tasks);
     }
 
-    /** @param mode such as {@code bridge}; empty for the host's */
-    public record Network(Origin origin, String mode) {}
+    /**
+     * A block {@code network}.
+     *
+     * @param mode such as {@code bridge}; empty for the host's
+     */
+    public record Network(Origin origin, String mode, List<PortBlock> ports) {
+        public Network {
+            ports = List.copyOf(ports);
+        }
+    }
 
-    /** @param type {@code host} or {@code csi} */
-    public record Volume(Origin origin, String type, String source, boolean isReadOnly) {}
+    /**
+     * A block {@code volume}.
+     *
+     * @param type {@code host} or {@code csi}
+     */
+    public record Volume(
+            Origin origin,
+            String type,
+            String source,
+            boolean isReadOnly,
+            String name,
+            boolean isPerAllocation,
+            boolean isSticky) {
+        public boolean isCsi() {
+            return type.equals("csi");
+        }
+    }
 
-    public record EphemeralDisk(Origin origin, boolean isSticky, boolean migrates) {
+    public record EphemeralDisk(Origin origin, boolean isSticky, boolean migrates, int megabytes) {
         /** Whether Nomad tries to give the disk of an instance to its replacement. */
         public boolean moves() {
             return isSticky || migrates;
@@ -129,5 +154,64 @@ public record GroupBlock(
     public boolean delaysShutdown() {
         return !shutdownDelay.isZero()
                 || tasks.stream().anyMatch(task -> !task.shutdownDelay().isZero());
+    }
+
+    /** Whether it or its job has a block {@code spread}. */
+    public boolean isSpread() {
+        return !placement.spreads().isEmpty();
+    }
+
+    /** Those of its networks, without those of its tasks. */
+    public List<PortBlock> ports() {
+        return networks.stream().flatMap(network -> network.ports().stream()).toList();
+    }
+
+    /** The number that a port has inside its network; its label if only the allocation knows that. */
+    public String innerPort(String label) {
+        return ports().stream()
+                .filter(port -> port.label().equals(label))
+                .flatMap(port -> Stream.of(port.to(), port.number()))
+                .filter(number -> number > 0)
+                .findFirst()
+                .map(String::valueOf)
+                .orElse(label);
+    }
+
+    /** Whether one of its tasks is in a network that it shares neither with its host nor with the group. */
+    public boolean isolates(TaskBlock task) {
+        return task.driver().equals("docker")
+                && !task.networkMode().equals("host")
+                && !(task.networkMode().isEmpty() && isInBridge());
+    }
+
+    /** The names of its host volumes on the clients. */
+    public List<String> hostVolumes() {
+        return volumes.stream()
+                .filter(volume -> !volume.isCsi())
+                .flatMap(volume -> namesOf(volume).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** With {@code per_alloc}, each instance has a volume of its own, such as {@code data[0]}. */
+    public List<String> namesOf(Volume volume) {
+        return volume.isPerAllocation()
+                ? IntStream.range(0, Math.min(count, 1000))
+                        .mapToObj(number -> volume.source() + "[" + number + "]")
+                        .toList()
+                : List.of(volume.source());
+    }
+
+    /** The absolute paths that its Docker tasks bind, unless the client completes them. */
+    public List<String> boundPaths() {
+        return tasks.stream()
+                .filter(task -> task.driver().equals("docker"))
+                .flatMap(task -> task.mounts().stream())
+                .filter(mount -> mount.block().isEmpty() || mount.isBind())
+                .map(TaskBlock.Mount::source)
+                .filter(path -> path.startsWith("/") && !path.contains("${"))
+                .map(Mounts::normalize)
+                .distinct()
+                .toList();
     }
 }

@@ -1,23 +1,57 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.jobs.internal.template.TemplateData;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
 
 /**
  * A job, read from the JSON into which Nomad's own parser has turned its file.
  *
  * @param type {@code service}, {@code batch}, {@code system} or {@code sysbatch}
  * @param update the job's own block; those of its groups include it
+ * @param version as Nomad counts it; 0 for a job from a file
+ * @param region empty if the file leaves it out, as is its node pool
  */
-public record JobModel(Origin origin, String id, String type, Strategy update, List<GroupBlock> groups) {
+public record JobModel(
+        Origin origin,
+        String id,
+        String type,
+        Strategy update,
+        List<GroupBlock> groups,
+        long version,
+        String region,
+        String namespace,
+        List<String> datacenters,
+        String nodePool,
+        Optional<Periodic> periodic,
+        Optional<Parameters> parameters) {
+    /** Those who wait for a job ask for its model many times a second. */
+    private static final Map<JobSpec, JobModel> READ = Collections.synchronizedMap(new WeakHashMap<>());
+
     public JobModel {
         groups = List.copyOf(groups);
+        datacenters = List.copyOf(datacenters);
+    }
+
+    public record Periodic(Origin origin, boolean isEnabled) {}
+
+    /** The block {@code parameterized}: what a dispatch must and may give. */
+    public record Parameters(
+            Origin origin, List<String> requiredMeta, List<String> optionalMeta, boolean requiresPayload) {
+        public Parameters {
+            requiredMeta = List.copyOf(requiredMeta);
+            optionalMeta = List.copyOf(optionalMeta);
+        }
     }
 
     /** A job whose blocks have no file and no lines. */
     public static JobModel of(JobSpec spec) {
-        return of(spec, "", "");
+        return READ.computeIfAbsent(spec, any -> of(spec, "", ""));
     }
 
     /**
@@ -26,7 +60,8 @@ public record JobModel(Origin origin, String id, String type, Strategy update, L
      * @param text that of the file from which Nomad has made the JSON
      */
     public static JobModel of(JobSpec spec, String file, String text) {
-        return new JobReader(spec, pointer -> new Origin(pointer, file, 0)).job();
+        BlockLines lines = BlockLines.of(spec.json(), text);
+        return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
     }
 
     public boolean isSystem() {
@@ -61,5 +96,36 @@ public record JobModel(Origin origin, String id, String type, Strategy update, L
     public TemplateData templateData() {
         return TemplateData.of(
                 templates().stream().map(template -> template.content().get()).toList());
+    }
+
+    /** Whether it runs on each client: a system job, or such a batch job. */
+    public boolean isEverywhere() {
+        return type.startsWith("sys");
+    }
+
+    /** Whether Nomad runs only the jobs that it launches from this one. */
+    public boolean isParent() {
+        return periodic.isPresent() || parameters.isPresent();
+    }
+
+    /** Also those of tasks that end earlier than their allocation. */
+    public List<ServiceBlock> allServices() {
+        return groups.stream().flatMap(group -> group.allServices().stream()).toList();
+    }
+
+    /** Those of its {@linkplain #lastingServices lasting services} that Consul lists. */
+    public List<ServiceBlock> servicesInConsul() {
+        return lastingServices().stream()
+                .filter(service -> !service.isInNomad())
+                .toList();
+    }
+
+    /** Those of its {@linkplain #lastingServices lasting services} that Nomad itself lists. */
+    public List<ServiceBlock> servicesInNomad() {
+        return lastingServices().stream().filter(ServiceBlock::isInNomad).toList();
+    }
+
+    public List<ProxyBlock> proxies() {
+        return groups.stream().flatMap(group -> group.proxies().stream()).toList();
     }
 }

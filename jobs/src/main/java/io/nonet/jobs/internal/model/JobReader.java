@@ -1,21 +1,15 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.template.GoTemplate;
-import io.nonet.jobs.internal.values.Hidden;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads a job's JSON, down to its tasks. Besides {@link ServiceReader}, no other code needs to know Nomad's names of fields. */
+/** Reads a job's JSON, down to its groups. Besides the readers, only code that changes a job knows Nomad's names of fields. */
 final class JobReader {
-    /** Default of {@code splay}: {@code Template.Canonicalize} in {@code api/tasks.go} of Nomad 1.6.3. */
-    private static final Duration USUAL_SPLAY = Duration.ofSeconds(5);
 
     private final JobSpec spec;
     private final Block job;
@@ -32,7 +26,21 @@ final class JobReader {
                 spec.id(),
                 spec.type(),
                 strategy(job.block("Update")),
-                job.blocks("TaskGroups").stream().map(this::group).toList());
+                job.blocks("TaskGroups").stream().map(this::group).toList(),
+                job.number("Version").orElse(0),
+                job.text("Region"),
+                spec.namespace(),
+                job.texts("Datacenters"),
+                job.text("NodePool"),
+                job.givenBlock("Periodic")
+                        .map(block -> new JobModel.Periodic(
+                                block.origin(), block.flag("Enabled").orElse(true))),
+                job.givenBlock("ParameterizedJob")
+                        .map(block -> new JobModel.Parameters(
+                                block.origin(),
+                                block.texts("MetaRequired"),
+                                block.texts("MetaOptional"),
+                                block.text("Payload").equals("required"))));
     }
 
     private GroupBlock group(Block group) {
@@ -45,23 +53,56 @@ final class JobReader {
                 group.number("Count").or(() -> group.number("Scaling/Min")).orElse(1),
                 group.number("Scaling/Max"),
                 group.blocks("Networks").stream()
-                        .map(network -> new GroupBlock.Network(network.origin(), network.text("Mode")))
+                        .map(network -> new GroupBlock.Network(
+                                network.origin(), network.text("Mode"), TaskReader.ports(network)))
                         .toList(),
                 group.blocks("Volumes").stream()
                         .map(volume -> new GroupBlock.Volume(
-                                volume.origin(), volume.text("Type"), volume.text("Source"), volume.isTrue("ReadOnly")))
+                                volume.origin(),
+                                volume.text("Type"),
+                                volume.text("Source"),
+                                volume.isTrue("ReadOnly"),
+                                volume.text("Name"),
+                                volume.isTrue("PerAlloc"),
+                                volume.isTrue("Sticky")))
                         .toList(),
-                new GroupBlock.EphemeralDisk(disk.origin(), disk.isTrue("Sticky"), disk.isTrue("Migrate")),
+                new GroupBlock.EphemeralDisk(
+                        disk.origin(),
+                        disk.isTrue("Sticky"),
+                        disk.isTrue("Migrate"),
+                        disk.number("SizeMB").orElse(0)),
                 services.of(group, Optional.empty()),
                 group.blocks("Tasks").stream()
-                        .map(task -> task(group, task, services))
+                        .map(task -> TaskReader.task(task, services, environment(group, task)))
                         .toList(),
                 group.timeOrZero("ShutdownDelay"),
                 strategy(group.block("Update")).or(strategy(job.block("Update"))),
                 strategy(group.block("Migrate")).or(strategy(job.block("Migrate"))),
                 reschedule(group.block("ReschedulePolicy"), job.block("Reschedule")),
                 disconnect(group),
-                !group.blocks("Spreads").isEmpty() || !job.blocks("Spreads").isEmpty());
+                placement(group),
+                group.json().findValues("LogConfig").stream()
+                        .anyMatch(logs -> !logs.path("Enabled").asBoolean(true)));
+    }
+
+    private PlacementRules placement(Block group) {
+        Function<String, Stream<Block>> all =
+                kind -> Stream.concat(Stream.of(job, group), group.blocks("Tasks").stream())
+                        .flatMap(part -> part.blocks(kind).stream());
+        return new PlacementRules(
+                job.texts("Datacenters"),
+                job.text("NodePool"),
+                all.apply("Constraints").map(JobReader::rule).toList(),
+                all.apply("Affinities").map(JobReader::rule).toList(),
+                all.apply("Spreads")
+                        .map(spread -> new PlacementRules.Spread(
+                                spread.origin(), spread.text("Attribute"), spread.findTexts("Value")))
+                        .toList());
+    }
+
+    private static PlacementRules.Rule rule(Block rule) {
+        return new PlacementRules.Rule(
+                rule.origin(), rule.text("LTarget"), rule.givenText("Operand").orElse("="), rule.text("RTarget"));
     }
 
     private static Strategy strategy(Block block) {
@@ -73,7 +114,13 @@ final class JobReader {
                 block.time("MinHealthyTime"),
                 block.time("HealthyDeadline"),
                 block.time("Stagger"),
-                block.number("Canary"));
+                block.number("Canary"),
+                block.json()
+                        .propertyStream()
+                        .map(Map.Entry::getKey)
+                        .filter(field -> !block.text(field).matches("|0|false"))
+                        .map(field -> field.replaceAll("(?<=.)(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT))
+                        .toList());
     }
 
     private static GroupBlock.Reschedule reschedule(Block own, Block ofJob) {
@@ -93,67 +140,6 @@ final class JobReader {
                         group.timeOrZero("StopAfterClientDisconnect"),
                         group.timeOrZero("MaxClientDisconnect"),
                         !group.isTrue("PreventRescheduleOnLost")));
-    }
-
-    private TaskBlock task(Block group, Block task, ServiceReader services) {
-        Map<String, String> environment = environment(group, task);
-        List<TemplateBlock> templates = task.blocks("Templates").stream()
-                .map(template -> template(template, environment))
-                .toList();
-        List<String> texts = Stream.concat(
-                        Stream.of("Config", "Env").flatMap(field -> task.texts(field).stream()),
-                        task.blocks("Templates").stream().map(template -> template.text("EmbeddedTmpl")))
-                .toList();
-        return new TaskBlock(
-                task.origin(),
-                task.text("Name"),
-                task.text("Driver"),
-                task.text("Lifecycle/Hook"),
-                task.isTrue("Lifecycle/Sidecar"),
-                task.block("Vault").exists(),
-                task.timeOrZero("ShutdownDelay"),
-                task.timeOrZero("KillTimeout"),
-                mounts(task.block("Config")),
-                services.of(task, Optional.of(task.text("Name"))),
-                templates,
-                Stream.concat(
-                                templates.stream().flatMap(template -> template.lookups().stream()),
-                                texts.stream().flatMap(Lookup::in))
-                        .distinct()
-                        .toList(),
-                Hidden.of(texts));
-    }
-
-    private static List<TaskBlock.Mount> mounts(Block settings) {
-        return Stream.concat(
-                        settings.texts("volumes").stream()
-                                .map(volume -> new TaskBlock.Mount(
-                                        volume.replaceFirst("(?s):.*", ""), volume.endsWith(":ro"))),
-                        Stream.of("mount", "mounts")
-                                .flatMap(field -> settings.blocks(field).stream())
-                                .map(mount -> new TaskBlock.Mount(mount.text("source"), mount.isTrue("readonly"))))
-                .toList();
-    }
-
-    private static TemplateBlock template(Block template, Map<String, String> environment) {
-        GoTemplate content = GoTemplate.read(
-                template.text("EmbeddedTmpl"),
-                template.text("LeftDelim"),
-                template.text("RightDelim"),
-                template.isTrue("Envvars"),
-                environment);
-        return new TemplateBlock(
-                template.origin(),
-                template.text("DestPath"),
-                template.givenText("ChangeMode").orElse("restart"),
-                template.text("ChangeSignal"),
-                template.isTrue("Envvars"),
-                template.isTrue("Once"),
-                template.time("Splay").orElse(USUAL_SPLAY).plus(template.timeOrZero("Wait/Min")),
-                content.calls(),
-                Hidden.of(content.secrets()),
-                Hidden.of(content),
-                Hidden.of(template.text("SourcePath")));
     }
 
     /** The variables of a task that have the same value in all its allocations, and that the file tells. */

@@ -7,4 +7,14 @@ package io.nonet.jobs.internal.model;
  * @param file the name of the job's file; empty if the job has none
  * @param line where the block begins, or else the block around it; 0 if that is not known
  */
-public record Origin(String pointer, String file, int line) {}
+public record Origin(String pointer, String file, int line) {
+    /** A message about the block, after its line if that is known. */
+    public String locate(String message) {
+        return line == 0 ? message : "line " + line + ": " + message;
+    }
+
+    /** Whether it is inside another block. */
+    public boolean isIn(Origin outer) {
+        return pointer.startsWith(outer.pointer + "/");
+    }
+}

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.model;
 
+import io.nonet.jobs.internal.values.Hidden;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * @param linkedServices the services outside of the mesh that a terminating gateway stands for
  * @param forwardsTo the ports of tasks to which it passes connections, besides the service's own
  * @param protocol what the file says that the service speaks; {@code tcp} by default
+ * @param listensOn the labels and numbers of the ports on which it listens itself
+ * @param ownProgram its block {@code sidecar_task}, if that has a driver or settings for one
+ * @param image with Nomad's variables
  */
 public record ProxyBlock(
         Origin origin,
@@ -23,8 +27,17 @@ public record ProxyBlock(
         Optional<Route> entrance,
         List<String> linkedServices,
         List<String> forwardsTo,
-        String protocol) {
+        String protocol,
+        List<String> listensOn,
+        boolean isTransparent,
+        Optional<Origin> ownProgram,
+        Hidden<String> image,
+        ResourcesBlock resources) {
+    public static final String SIDECAR_IMAGE = "${meta.connect.sidecar_image}";
+    public static final String GATEWAY_IMAGE = "${meta.connect.gateway_image}";
+
     public ProxyBlock {
+        listensOn = List.copyOf(listensOn);
         routes = List.copyOf(routes);
         linkedServices = List.copyOf(linkedServices);
         forwardsTo = List.copyOf(forwardsTo);

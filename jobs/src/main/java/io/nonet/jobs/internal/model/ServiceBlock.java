@@ -23,6 +23,10 @@ import java.util.stream.Stream;
  *     <code>${meta.rack}</code>, are left
  * @param port label or number, as in the file; empty if the service has none
  * @param isInNomad whether Nomad itself lists the service, and not Consul
+ * @param usesConnect whether it is in the mesh, with a proxy or natively
+ * @param hasAddress whether the file gives it one
+ * @param isAtHost whether it and its checks have the host's address, and neither one from the file nor that of a container
+ * @param texts all in its block
  */
 public record ServiceBlock(
         Origin origin,
@@ -34,7 +38,12 @@ public record ServiceBlock(
         boolean isInNomad,
         Hidden<List<String>> tags,
         List<CheckBlock> checks,
-        Optional<ProxyBlock> proxy) {
+        Optional<ProxyBlock> proxy,
+        boolean usesConnect,
+        boolean hasAddress,
+        boolean isAtHost,
+        boolean hasIdentity,
+        Hidden<List<String>> texts) {
     /** {@code envRe} in {@code helper/args/args.go} of Nomad 1.4.3. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[A-Za-z0-9_.-]+}");
 
@@ -79,6 +88,27 @@ public record ServiceBlock(
                         .map(TaskState::state)
                         .map("running"::equals)
                         .orElse(task.isEmpty());
+    }
+
+    /** The label or number of the port that one of its checks asks. */
+    public String portOf(CheckBlock check) {
+        return check.port().isEmpty() ? port : check.port();
+    }
+
+    /** The path of a check that clients can request, too; empty if there is none, or clients cannot know the service's name. */
+    public Optional<String> requestPath() {
+        // Clients send plain HTTP GET requests to the service's own port, without extra headers.
+        return checks.stream()
+                .filter(any -> !hasVariableInName() && proxy.isEmpty())
+                .filter(check -> check.type().equals("http")
+                        && !check.usesTls()
+                        && portOf(check).equals(port))
+                .map(check -> check.request().get())
+                .filter(request -> request.method().matches("|GET")
+                        && request.headers().isEmpty()
+                        && !request.path().contains("${"))
+                .map(CheckBlock.Request::path)
+                .findFirst();
     }
 
     /** How long the service may pass after its task has died; empty if it has no check, and passes until Nomad removes it. */

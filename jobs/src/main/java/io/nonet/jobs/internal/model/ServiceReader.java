@@ -2,6 +2,7 @@ package io.nonet.jobs.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.jobs.internal.values.Texts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -53,7 +54,13 @@ record ServiceReader(String jobId, String jobName, String group) {
                 service.blocks("Checks").stream()
                         .map(check -> check(check, service, name))
                         .toList(),
-                kind.map(one -> proxy(one, service, name)));
+                kind.map(one -> proxy(one, service, name)),
+                service.block("Connect").exists(),
+                !service.text("Address").isEmpty(),
+                service.text("Address").isEmpty()
+                        && service.findTexts("AddressMode").stream().allMatch(mode -> mode.matches("|auto|host")),
+                service.block("Identity").exists(),
+                Hidden.of(Texts.in(service.json()).toList()));
     }
 
     /** By {@code Service.Canonicalize} in {@code api/services.go} and {@code nomad/structs/services.go} of Nomad 1.4.3. */
@@ -98,7 +105,8 @@ record ServiceReader(String jobId, String jobName, String group) {
                         check.text(type.equals("grpc") ? "GRPCService" : "Path"),
                         Collections.unmodifiableMap(headers),
                         check.text("Body"),
-                        check.text("TLSServerName"))));
+                        check.text("TLSServerName"))),
+                check.isTrue("TLSSkipVerify"));
     }
 
     private static Block settings(Block service, ProxyBlock.Kind kind) {
@@ -120,6 +128,9 @@ record ServiceReader(String jobId, String jobName, String group) {
         Block settings = settings(service, kind);
         Block task = service.block("Connect/SidecarTask");
         List<ProxyBlock.Route> listeners = listeners(settings);
+        List<ProxyBlock.Route> routes = Stream.concat(
+                        settings.blocks("Proxy/Upstreams").stream().map(ServiceReader::upstream), listeners.stream())
+                .toList();
         boolean hasOnePort =
                 listeners.stream().map(ProxyBlock.Route::port).distinct().count() == 1;
         return new ProxyBlock(
@@ -127,10 +138,7 @@ record ServiceReader(String jobId, String jobName, String group) {
                 kind,
                 task.givenText("Name").orElse(label(kind, serviceName)),
                 task.text("Driver").matches("|docker"),
-                Stream.concat(
-                                settings.blocks("Proxy/Upstreams").stream().map(ServiceReader::upstream),
-                                listeners.stream())
-                        .toList(),
+                routes,
                 listeners.stream()
                         .filter(route -> route.isPlain()
                                 && (hasOnePort || service.text("PortLabel").equals(Integer.toString(route.port()))))
@@ -140,10 +148,35 @@ record ServiceReader(String jobId, String jobName, String group) {
                         .filter(ServiceReader::isName)
                         .toList(),
                 Stream.of("LocalServicePort", "LocalPathPort")
-                        .flatMap(field -> settings.json().findValuesAsText(field).stream())
+                        .flatMap(field -> settings.findTexts(field).stream())
                         .filter(port -> port.matches("[1-9]\\d*"))
                         .toList(),
-                settings.givenText("Proxy/Config/protocol").orElse("tcp"));
+                settings.givenText("Proxy/Config/protocol").orElse("tcp"),
+                listensOn(kind, service, routes),
+                settings.block("Proxy/TransparentProxy").exists(),
+                Optional.of(task.origin())
+                        .filter(any ->
+                                task.hasAny("Config") || !task.text("Driver").isEmpty()),
+                Hidden.of(task.givenText("Config/image")
+                        .orElse(kind == ProxyBlock.Kind.PROXY ? ProxyBlock.SIDECAR_IMAGE : ProxyBlock.GATEWAY_IMAGE)),
+                TaskReader.resources(task.block("Resources")));
+    }
+
+    private static List<String> listensOn(ProxyBlock.Kind kind, Block service, List<ProxyBlock.Route> routes) {
+        Block settings = settings(service, kind);
+        return Stream.of(
+                        Stream.of(kind == ProxyBlock.Kind.PROXY ? settings.text("Port") : service.text("PortLabel")),
+                        settings.findTexts("ListenerPort").stream(),
+                        routes.stream().map(route -> Integer.toString(route.port())),
+                        service.blocks("Checks").stream()
+                                .filter(check -> check.isTrue("Expose"))
+                                .map(check -> check.text("PortLabel"))
+                                .filter(port -> !port.equals(service.text("PortLabel"))),
+                        service.block("Connect").findTexts("envoy_prometheus_bind_addr").stream()
+                                .map(address -> address.replaceAll(".*(:|PORT_)|}", "")))
+                .flatMap(some -> some)
+                .filter(port -> !port.isEmpty())
+                .toList();
     }
 
     private static ProxyBlock.Route upstream(Block upstream) {

@@ -1,12 +1,15 @@
 package io.nonet.jobs.internal.model;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A block {@code update} or {@code migrate}. Settings that the file leaves out are empty.
  *
  * @param isGiven whether the file has such a block
+ * @param settings the names of all that are neither zero nor false, such as {@code auto_revert}
  */
 public record Strategy(
         Origin origin,
@@ -16,7 +19,12 @@ public record Strategy(
         Optional<Duration> minHealthyTime,
         Optional<Duration> healthyDeadline,
         Optional<Duration> stagger,
-        Optional<Integer> canary) {
+        Optional<Integer> canary,
+        List<String> settings) {
+    public Strategy {
+        settings = List.copyOf(settings);
+    }
+
     /** This block of a group, with the settings that only its job's has. */
     Strategy or(Strategy ofJob) {
         return new Strategy(
@@ -27,7 +35,10 @@ public record Strategy(
                 minHealthyTime.or(ofJob::minHealthyTime),
                 healthyDeadline.or(ofJob::healthyDeadline),
                 stagger.or(ofJob::stagger),
-                canary.or(ofJob::canary));
+                canary.or(ofJob::canary),
+                Stream.concat(settings.stream(), ofJob.settings.stream())
+                        .distinct()
+                        .toList());
     }
 
     /** Whether instances may stop before new ones are healthy: several at once, or new ones without a check. */

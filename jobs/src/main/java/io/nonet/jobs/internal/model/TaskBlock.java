@@ -4,6 +4,8 @@ import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A task of a group.
@@ -13,6 +15,10 @@ import java.util.List;
  * @param mounts those in its driver's settings
  * @param lookups the services that it looks up by a fixed name: in a template, by DNS, or in Consul's API
  * @param texts all that it gets from the job file: its driver's settings, its environment and its templates
+ * @param networkMode that in its driver's settings; empty if the file leaves it out
+ * @param publishedPorts the labels in its driver's settings
+ * @param identities those that have a name
+ * @param secretProviders those of its blocks {@code secret}
  */
 public record TaskBlock(
         Origin origin,
@@ -20,23 +26,65 @@ public record TaskBlock(
         String driver,
         String hook,
         boolean isSidecar,
-        boolean usesVault,
+        Optional<VaultBlock> vault,
         Duration shutdownDelay,
         Duration killTimeout,
         List<Mount> mounts,
         List<ServiceBlock> services,
         List<TemplateBlock> templates,
         List<Lookup> lookups,
-        Hidden<List<String>> texts) {
+        Hidden<List<String>> texts,
+        Hidden<DriverSettings> settings,
+        Hidden<Map<String, String>> environment,
+        String networkMode,
+        List<String> publishedPorts,
+        ResourcesBlock resources,
+        List<Artifact> artifacts,
+        List<Identity> identities,
+        List<String> secretProviders,
+        String killSignal,
+        boolean hasUser,
+        boolean isCsiPlugin) {
     public TaskBlock {
         mounts = List.copyOf(mounts);
         services = List.copyOf(services);
         templates = List.copyOf(templates);
         lookups = List.copyOf(lookups);
+        publishedPorts = List.copyOf(publishedPorts);
+        artifacts = List.copyOf(artifacts);
+        identities = List.copyOf(identities);
+        secretProviders = List.copyOf(secretProviders);
     }
 
-    /** @param source a path, or the name of a volume */
-    public record Mount(String source, boolean isReadOnly) {}
+    /**
+     * What its driver mounts.
+     *
+     * @param source a path, or the name of a volume
+     * @param block its block {@code mount}; empty if it is in the list {@code volumes}
+     * @param isBind whether that block has the type {@code bind}
+     */
+    public record Mount(String source, boolean isReadOnly, Optional<Origin> block, boolean isBind) {}
+
+    /**
+     * What it downloads before it starts.
+     *
+     * @param destination empty if the file leaves it out
+     */
+    public record Artifact(Origin origin, Hidden<String> source, boolean isFile, String destination) {}
+
+    public record Identity(Origin origin, String name, List<String> audiences) {
+        public Identity {
+            audiences = List.copyOf(audiences);
+        }
+
+        public boolean isForVault() {
+            return name.startsWith("vault_");
+        }
+    }
+
+    public boolean usesVault() {
+        return vault.isPresent();
+    }
 
     public boolean isMain() {
         return hook.isEmpty();

@@ -35,6 +35,11 @@ public record TemplateBlock(
         calls = List.copyOf(calls);
     }
 
+    /** Whether its text comes from a file that only the task has, so that its calls are not known. */
+    public boolean isInFile() {
+        return !sourcePath.get().isEmpty();
+    }
+
     /** Whether Nomad tells the task of a change. */
     public boolean tellsItsTask() {
         return !changeMode.equals("noop");

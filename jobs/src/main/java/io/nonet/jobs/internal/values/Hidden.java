@@ -23,7 +23,11 @@ public final class Hidden<T> {
         return new Hidden<>(null);
     }
 
-    /** @throws IllegalStateException if it is {@link #absent} */
+    /**
+     * Its value.
+     *
+     * @throws IllegalStateException if it is {@link #absent}
+     */
     public T get() {
         if (value == null) {
             throw new IllegalStateException("Runs do not keep this part of a job, so no verdict may depend on it");

@@ -1,0 +1,36 @@
+package io.nonet.jobs.internal.model;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The block {@code config} of a task.
+ *
+ * @param names those of all its settings
+ * @param loadsImage whether the image comes from an archive
+ * @param hasLogin whether it has a block {@code auth}
+ * @param usesHostNetwork by {@code host_network}, which the driver for containerd has
+ * @param volumes such as {@code /srv:/data:ro}
+ * @param namespaceModes by kind, such as {@code host} for {@code pid}
+ */
+public record DriverSettings(
+        Origin origin,
+        List<String> names,
+        Optional<String> image,
+        boolean hasCommand,
+        boolean loadsImage,
+        boolean hasLogin,
+        boolean forcesPull,
+        boolean usesHostNetwork,
+        List<String> volumes,
+        Map<String, String> namespaceModes,
+        Privileges privileges) {
+    public DriverSettings {
+        names = List.copyOf(names);
+        volumes = List.copyOf(volumes);
+        namespaceModes = Collections.unmodifiableMap(new LinkedHashMap<>(namespaceModes));
+    }
+}

@@ -1,0 +1,14 @@
+package io.nonet.jobs.internal.model;
+
+/**
+ * A port of a network.
+ *
+ * @param number on the host; 0 for a dynamic port
+ * @param to its number inside the network; at most 0 if that is the same
+ * @param hostNetwork empty if the file leaves it out
+ */
+public record PortBlock(Origin origin, String label, int number, int to, String hostNetwork) {
+    public boolean isStatic() {
+        return number > 0;
+    }
+}

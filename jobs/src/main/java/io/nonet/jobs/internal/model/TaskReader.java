@@ -1,0 +1,163 @@
+package io.nonet.jobs.internal.model;
+
+import io.nonet.jobs.internal.template.GoTemplate;
+import io.nonet.jobs.internal.values.Hidden;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads a task, with its templates. */
+final class TaskReader {
+    /** Default of {@code splay}: {@code Template.Canonicalize} in {@code api/tasks.go} of Nomad 1.6.3. */
+    private static final Duration USUAL_SPLAY = Duration.ofSeconds(5);
+
+    private TaskReader() {}
+
+    /** @param environment its variables, as far as they are known */
+    static TaskBlock task(Block task, ServiceReader services, Map<String, String> environment) {
+        List<TemplateBlock> templates = task.blocks("Templates").stream()
+                .map(template -> template(template, environment))
+                .toList();
+        List<String> texts = Stream.concat(
+                        Stream.of("Config", "Env").flatMap(field -> task.texts(field).stream()),
+                        task.blocks("Templates").stream().map(template -> template.text("EmbeddedTmpl")))
+                .toList();
+        return new TaskBlock(
+                task.origin(),
+                task.text("Name"),
+                task.text("Driver"),
+                task.text("Lifecycle/Hook"),
+                task.isTrue("Lifecycle/Sidecar"),
+                task.givenBlock("Vault").map(TaskReader::vault),
+                task.timeOrZero("ShutdownDelay"),
+                task.timeOrZero("KillTimeout"),
+                mounts(task.block("Config")),
+                services.of(task, Optional.of(task.text("Name"))),
+                templates,
+                Stream.concat(
+                                templates.stream().flatMap(template -> template.lookups().stream()),
+                                texts.stream().flatMap(Lookup::in))
+                        .distinct()
+                        .toList(),
+                Hidden.of(texts),
+                Hidden.of(settings(task.block("Config"))),
+                Hidden.of(task.map("Env")),
+                task.text("Config/network_mode"),
+                task.texts("Config/ports"),
+                resources(task.block("Resources")),
+                task.blocks("Artifacts").stream().map(TaskReader::artifact).toList(),
+                task.blocks("Identities").stream().map(TaskReader::identity).toList(),
+                task.blocks("Secrets").stream()
+                        .map(secret -> secret.text("Provider"))
+                        .toList(),
+                task.text("KillSignal"),
+                !task.text("User").isEmpty(),
+                task.block("CSIPluginConfig").exists());
+    }
+
+    private static VaultBlock vault(Block vault) {
+        return new VaultBlock(
+                vault.origin(),
+                vault.texts("Policies"),
+                vault.text("Role"),
+                vault.text("Namespace"),
+                vault.text("Cluster"));
+    }
+
+    private static TaskBlock.Artifact artifact(Block artifact) {
+        return new TaskBlock.Artifact(
+                artifact.origin(),
+                Hidden.of(artifact.text("GetterSource")),
+                artifact.text("GetterMode").equals("file"),
+                artifact.text("RelativeDest"));
+    }
+
+    private static TaskBlock.Identity identity(Block identity) {
+        return new TaskBlock.Identity(identity.origin(), identity.text("Name"), identity.texts("Audience"));
+    }
+
+    private static DriverSettings settings(Block settings) {
+        Map<String, String> modes = new LinkedHashMap<>();
+        Stream.of("pid", "ipc", "uts", "userns")
+                .forEach(kind -> settings.givenText(kind + "_mode").ifPresent(mode -> modes.put(kind, mode)));
+        return new DriverSettings(
+                settings.origin(),
+                settings.json().propertyStream().map(Map.Entry::getKey).toList(),
+                Optional.of(settings.text("image"))
+                        .filter(any -> settings.json().hasNonNull("image")),
+                settings.json().hasNonNull("command"),
+                !settings.text("load").isEmpty(),
+                settings.hasAny("auth"),
+                settings.isTrue("force_pull"),
+                settings.isTrue("host_network"),
+                settings.texts("volumes"),
+                modes,
+                Privileges.of(settings));
+    }
+
+    static ResourcesBlock resources(Block resources) {
+        return new ResourcesBlock(
+                resources.origin(),
+                resources.number("CPU"),
+                resources.number("MemoryMB"),
+                resources.number("Cores").orElse(0),
+                resources.hasAny("Devices"),
+                resources.blocks("Networks").stream()
+                        .flatMap(network -> ports(network).stream())
+                        .toList());
+    }
+
+    static List<PortBlock> ports(Block network) {
+        return Stream.of("ReservedPorts", "DynamicPorts")
+                .flatMap(kind -> network.blocks(kind).stream())
+                .map(port -> new PortBlock(
+                        port.origin(),
+                        port.text("Label"),
+                        port.number("Value").orElse(0),
+                        port.number("To").orElse(0),
+                        port.text("HostNetwork")))
+                .toList();
+    }
+
+    private static List<TaskBlock.Mount> mounts(Block settings) {
+        return Stream.concat(
+                        settings.texts("volumes").stream()
+                                .map(volume -> new TaskBlock.Mount(
+                                        volume.replaceFirst("(?s):.*", ""),
+                                        volume.endsWith(":ro"),
+                                        Optional.empty(),
+                                        false)),
+                        Stream.of("mount", "mounts")
+                                .flatMap(field -> settings.blocks(field).stream())
+                                .map(mount -> new TaskBlock.Mount(
+                                        mount.text("source"),
+                                        mount.isTrue("readonly"),
+                                        Optional.of(mount.origin()),
+                                        mount.text("type").equals("bind"))))
+                .toList();
+    }
+
+    private static TemplateBlock template(Block template, Map<String, String> environment) {
+        GoTemplate content = GoTemplate.read(
+                template.text("EmbeddedTmpl"),
+                template.text("LeftDelim"),
+                template.text("RightDelim"),
+                template.isTrue("Envvars"),
+                environment);
+        return new TemplateBlock(
+                template.origin(),
+                template.text("DestPath"),
+                template.givenText("ChangeMode").orElse("restart"),
+                template.text("ChangeSignal"),
+                template.isTrue("Envvars"),
+                template.isTrue("Once"),
+                template.time("Splay").orElse(USUAL_SPLAY).plus(template.timeOrZero("Wait/Min")),
+                content.calls(),
+                Hidden.of(content.secrets()),
+                Hidden.of(content),
+                Hidden.of(template.text("SourcePath")));
+    }
+}

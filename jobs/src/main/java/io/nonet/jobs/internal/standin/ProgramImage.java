@@ -1,0 +1,29 @@
+package io.nonet.jobs.internal.standin;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.topology.Driver;
+import java.time.Duration;
+import java.util.List;
+
+/** Makes images from programs of the clients' machines, so that tasks of the driver {@code docker} need no registry. */
+public final class ProgramImage {
+    private static final String MAKE = """
+            set -eo pipefail
+            libraries=$({ ldd $2 2>/dev/null || true; } | grep -o '[[:space:]]/lib[^ ]*' | sort -u)
+            folder=$(mktemp --directory)
+            # Not straight from the machine: tar fails where Nomad links or unlinks a file for the driver exec meanwhile.
+            cp --dereference --parents $2 $libraries /etc/passwd /etc/group $folder
+            tar --create --directory $folder $(ls $folder) | docker import - $1
+            rm --recursive $folder
+            """;
+
+    private ProgramImage() {}
+
+    /** Gives each client's Docker engine an image with these programs and other files, by their paths. */
+    public static void load(Cluster cluster, String image, String... programs) {
+        List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
+        Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
+                .run(Duration.ofMinutes(1), "cannot make the image " + image, command));
+    }
+}

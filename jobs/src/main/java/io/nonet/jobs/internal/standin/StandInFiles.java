@@ -1,0 +1,74 @@
+package io.nonet.jobs.internal.standin;
+
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.Mounts;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateData;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Makes up the files that a task would download, as templates. */
+final class StandInFiles {
+    private final JobEditor editor;
+    private final TaskBlock task;
+
+    /** The files that its templates write. */
+    private final List<String> taken = new ArrayList<>();
+
+    StandInFiles(JobEditor editor, TaskBlock task) {
+        this.editor = editor;
+        this.task = task;
+    }
+
+    /** @param bound the paths that its stand-in binds */
+    void provide(List<String> bound, Consumer<String> madeUp) {
+        for (TemplateBlock template : task.templates()) {
+            taken.add(inTask(template.destination()) + "/");
+            if (template.isInFile()) {
+                madeUp.accept("the template " + template.sourcePath().get());
+                editor.at(template.origin())
+                        .put("SourcePath", "")
+                        .put("EmbeddedTmpl", "# " + TemplateData.PLACEHOLDER + "\n");
+            }
+        }
+        for (TaskBlock.Artifact artifact : task.artifacts()) {
+            // Only its name: the address may have a password.
+            String name = artifact.source()
+                    .get()
+                    .replaceFirst("[?#].*", "")
+                    .replaceFirst("/+$", "")
+                    .replaceFirst(".*[/@]", "");
+            String folder = artifact.destination().isEmpty() ? "local" : artifact.destination();
+            madeUp.accept("the artifact " + name);
+            add(artifact.isFile() ? folder : folder + "/" + name);
+        }
+        editor.at(task.origin()).remove("Artifacts");
+        // Docker refuses to bind what is missing, such as a part of an archive.
+        bound.stream()
+                .filter(source -> !source.startsWith("/")
+                        && !source.contains("..")
+                        && !inTask(source).matches("|\\.|local|secrets|tmp|.*\\$\\{.*"))
+                .forEach(this::add);
+    }
+
+    /** Adds a file, unless a template is in its way. */
+    private void add(String path) {
+        String wanted = inTask(path) + "/";
+        if (taken.stream().noneMatch(other -> other.startsWith(wanted) || wanted.startsWith(other))) {
+            taken.add(wanted);
+            editor.at(task.origin())
+                    .withArrayProperty("Templates")
+                    .addObject()
+                    .put("DestPath", inTask(path))
+                    .put("EmbeddedTmpl", TemplateData.PLACEHOLDER + "\n")
+                    .put("ChangeMode", "noop");
+        }
+    }
+
+    private static String inTask(String path) {
+        return Mounts.normalize(path.replace("${NOMAD_TASK_DIR}", "local").replace("${NOMAD_SECRETS_DIR}", "secrets"))
+                .replaceFirst("^(\\.?/)+", "");
+    }
+}

@@ -1,0 +1,273 @@
+package io.nonet.jobs.internal.standin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.DriverSettings;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobEditor;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ResourcesBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Replaces the image or program of each task by the script {@code stand-in}, and leaves out what only the real one needs. */
+public final class StandIns {
+    public static final String IMAGE = "nonet-stand-in:1";
+
+    /** Below {@code /usr}, which the driver {@code exec} gives its tasks. */
+    private static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
+
+    private static final String SUCCEEDS = "/usr/bin/true";
+    private static final Set<String> CONTAINER_DRIVERS = Set.of("docker", "podman", "containerd-driver");
+    /** Those that decide how a container is reached, and what it mounts. */
+    private static final List<String> KEPT_SETTINGS =
+            List.of("ports", "port_map", "network_mode", "volumes", "mount", "mounts", "labels");
+
+    private static final int MHZ_PER_CORE = 2000;
+    private static final int LARGEST_DISK = 2000;
+    /** Those of the driver that say what runs, or have a line of their own. */
+    private static final Set<String> REPLACED_SETTINGS =
+            Set.of("image", "command", "args", "entrypoint", "privileged", "cap_add");
+
+    /** What was made up or left out, in words. */
+    public final Set<String> changes = new LinkedHashSet<>();
+
+    public final JobSpec spec;
+
+    private final JobModel job;
+    private final JobEditor editor;
+
+    /** The pointers of the tasks that get a stand-in. */
+    private final Set<String> replaced = new HashSet<>();
+
+    private int computedPaths;
+
+    public StandIns(JobSpec given) {
+        job = JobModel.of(given);
+        editor = new JobEditor(given);
+        List<List<String>> prepared = job.groups().stream().map(this::prepare).toList();
+        // The ports of a stand-in depend on the drivers, networks and checks as they are now.
+        List<GroupBlock> groups = JobModel.of(editor.spec()).groups();
+        for (int i = 0; i < groups.size(); i++) {
+            changes.addAll(prepared.get(i));
+            replace(groups.get(i));
+        }
+        spec = editor.spec();
+    }
+
+    /** Gives the clients the script, its certificate and its image. */
+    public static void install(Cluster cluster) {
+        Parallel.forEach(cluster.topology().nomadClients(), client -> {
+            Machine machine = cluster.machine(client);
+            machine.write(List.of(new MachineFile(PROGRAM, script(), 0755)));
+            // Nobody trusts this certificate, so its key is no secret.
+            machine.run(
+                    Duration.ofSeconds(30),
+                    "cannot make a certificate for stand-ins",
+                    List.of(
+                            "sh",
+                            "-c",
+                            "[ -e $0 ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stand-in -keyout - >$0",
+                            PROGRAM + ".pem"));
+        });
+    }
+
+    /** Gives the clients' Docker engines the image; after {@link #install}. */
+    public static void loadImage(Cluster cluster) {
+        ProgramImage.load(
+                cluster,
+                IMAGE,
+                PROGRAM,
+                PROGRAM + ".pem",
+                SUCCEEDS,
+                "/bin/bash",
+                "/usr/bin/setpriv",
+                "/usr/sbin/nginx");
+    }
+
+    private static String script() {
+        try (InputStream script = StandIns.class.getResourceAsStream("stand-in")) {
+            return new String(requireNonNull(script).readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the script stand-in", e);
+        }
+    }
+
+    /** Gives a group networks, a disk and drivers that stand-ins can have. Returns the changes, in words. */
+    private List<String> prepare(GroupBlock group) {
+        List<String> words = new ArrayList<>();
+        new StandInNetwork(editor, words::add).adapt(group);
+        if (group.disk().megabytes() > LARGEST_DISK) {
+            words.add("a disk of " + LARGEST_DISK + " MB for group " + group.name());
+            editor.at(group.disk().origin()).put("SizeMB", LARGEST_DISK);
+        }
+        // Nomad says what is wrong with a task that names nothing to run.
+        group.tasks().stream().filter(StandIns::namesAProgram).forEach(task -> {
+            replaced.add(task.origin().pointer());
+            chooseDriver(task, what -> words.add("task " + task.name() + ": " + what));
+        });
+        return words;
+    }
+
+    private void replace(GroupBlock group) {
+        List<TaskBlock> tasks = group.tasks().stream()
+                .filter(task -> replaced.contains(task.origin().pointer()))
+                .toList();
+        Map<String, List<String>> ports =
+                new StandInPorts(group, tasks.stream().filter(this::lasts).toList()).arguments();
+        for (TaskBlock task : tasks) {
+            Consumer<String> change = what -> changes.add("task " + task.name() + ": " + what);
+            leaveOut(task, change);
+            replaceProgram(task, ports.getOrDefault(task.name(), List.of()));
+            List<String> bound = task.driver().equals("docker") ? mountPlainly(task, change) : List.of();
+            new StandInFiles(editor, task).provide(bound, change);
+            task.templates().forEach(template -> adapt(template, change));
+        }
+        group.allServices().stream()
+                .flatMap(service -> service.checks().stream())
+                .filter(check -> check.type().equals("script"))
+                .forEach(check -> {
+                    changes.add("script checks pass while their task runs");
+                    editor.at(check.origin()).put("Command", SUCCEEDS).remove("Args");
+                });
+    }
+
+    private void adapt(TemplateBlock template, Consumer<String> change) {
+        if (!template.isInFile()) {
+            editor.setText(template, template.content().get().withFixedPaths(() -> {
+                change.accept("the keys and variables whose paths a template computes");
+                return "nomad/jobs/" + job.id().replaceAll("[^\\w-]", "-") + "/computed-path-" + ++computedPaths;
+            }));
+        }
+        editor.in(template.origin(), "ChangeScript")
+                .forEach(script -> script.put("Command", SUCCEEDS).remove("Args"));
+    }
+
+    private static boolean namesAProgram(TaskBlock task) {
+        return switch (task.driver()) {
+            case "docker" -> task.settings().get().image().isPresent();
+            case "exec", "raw_exec" -> task.settings().get().hasCommand();
+            default -> true;
+        };
+    }
+
+    private boolean lasts(TaskBlock task) {
+        return task.isMain() ? !job.isBatch() : task.isSidecar();
+    }
+
+    private ObjectNode settingsOf(TaskBlock task) {
+        ObjectNode json = editor.at(task.origin());
+        return json.get("Config") instanceof ObjectNode own ? own : json.putObject("Config");
+    }
+
+    private void chooseDriver(TaskBlock task, Consumer<String> change) {
+        String own = task.driver();
+        String driver =
+                CONTAINER_DRIVERS.contains(own) ? "docker" : own.equals("raw_exec") || own.isEmpty() ? own : "exec";
+        if (!driver.equals(own)) {
+            change.accept("the driver " + driver + " in place of " + own);
+            editor.at(task.origin()).put("Driver", driver);
+        }
+        if (task.settings().get().usesHostNetwork()) {
+            settingsOf(task).put("network_mode", "host");
+        } else if (!task.networkMode().matches("|host|bridge|none")) {
+            change.accept("the usual network in place of " + task.networkMode());
+            settingsOf(task).remove("network_mode");
+        }
+    }
+
+    /** Takes away what only the real task needs. */
+    private void leaveOut(TaskBlock task, Consumer<String> change) {
+        DriverSettings settings = task.settings().get();
+        ResourcesBlock resources = task.resources();
+        if (!settings.privileges().areNone()) {
+            change.accept("runs without " + settings.privileges() + "; the real task needs --allow-privileged");
+        }
+        if (task.isCsiPlugin()) {
+            change.accept("is no CSI plugin");
+        }
+        List<String> leftOut = new ArrayList<>(task.hasUser() ? List.of("user") : List.of());
+        leftOut.addAll(settings.names());
+        leftOut.removeIf(name -> KEPT_SETTINGS.contains(name) || REPLACED_SETTINGS.contains(name));
+        if (resources.hasDevices()) {
+            leftOut.add("devices");
+            editor.at(resources.origin()).remove("Devices");
+        }
+        if (!leftOut.isEmpty()) {
+            change.accept("runs without " + String.join(", ", leftOut));
+        }
+        editor.at(task.origin()).remove(List.of("CSIPluginConfig", "User"));
+        editor.in(task.origin(), "VolumeMounts").forEach(mount -> mount.remove("PropagationMode"));
+        if (resources.cores() > 0) {
+            change.accept(MHZ_PER_CORE + " MHz in place of each core");
+            editor.at(resources.origin())
+                    .put("CPU", (long) resources.cores() * MHZ_PER_CORE)
+                    .remove("Cores");
+        }
+    }
+
+    private void replaceProgram(TaskBlock task, List<String> ports) {
+        ObjectNode settings = settingsOf(task);
+        if (task.driver().equals("docker")) {
+            settings.retain(KEPT_SETTINGS).put("image", IMAGE);
+        } else {
+            settings.removeAll();
+        }
+        settings.put("command", lasts(task) ? PROGRAM : SUCCEEDS);
+        ArrayNode arguments = settings.putArray("args").add(stopSignals(task));
+        ports.forEach(arguments::add);
+    }
+
+    /** Without drivers of volumes, and without propagation, which the mounts of a node do not allow. Returns what its blocks still bind. */
+    private List<String> mountPlainly(TaskBlock task, Consumer<String> change) {
+        List<String> bound = new ArrayList<>();
+        task.mounts().forEach(mount -> mount.block().map(editor::at).ifPresent(json -> {
+            json.retain("type", "source", "target", "readonly", "tmpfs_options");
+            // Docker refuses a path that is missing, and Nonet cannot make these.
+            if (mount.isBind() && mount.source().matches("/(dev|proc|sys)/.*|(?!\\$\\{NOMAD_\\w+_DIR}).*\\$\\{.*")) {
+                change.accept("an empty folder in place of " + mount.source());
+                json.put("type", "tmpfs").remove("source");
+            } else if (mount.isBind()) {
+                bound.add(mount.source());
+            }
+        }));
+        List<String> volumes = task.settings().get().volumes().stream()
+                .map(volume -> volume.replaceAll(",r?(slave|shared)\\b|:r?(slave|shared)$|(?<=:)r?(slave|shared),", ""))
+                .toList();
+        if (!volumes.isEmpty()) {
+            volumes.forEach(settingsOf(task).putArray("volumes")::add);
+        }
+        return bound;
+    }
+
+    /** Its own, and the usual ones unless a template sends them. */
+    private static String stopSignals(TaskBlock task) {
+        Set<String> signals = new TreeSet<>(List.of("SIGINT", "SIGTERM"));
+        task.templates()
+                .forEach(template -> signals.remove(template.changeSignal().toUpperCase(Locale.ROOT)));
+        signals.add(task.killSignal().toUpperCase(Locale.ROOT));
+        signals.removeIf(signal -> !signal.matches("SIG[A-Z0-9]+"));
+        return signals.isEmpty() ? "SIGTERM" : String.join(",", signals);
+    }
+}
