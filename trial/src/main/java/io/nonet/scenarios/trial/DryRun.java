@@ -4,6 +4,8 @@ import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.placement.ClosedPorts;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.fit.FittedCluster;
@@ -11,9 +13,6 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.scenarios.workload.internal.ClosedPorts;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.Mounts;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.JobAdvice;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ public record DryRun(
         }
         UnaryOperator<List<String>> hidden =
                 texts -> texts.stream().map(file::withoutSecrets).toList();
-        List<Advice> advice = JobAdvice.forFile(model, JobParts.scheduler(topology)).stream()
+        List<Advice> advice = JobAdvice.forFile(model, Placement.scheduler(topology)).stream()
                 .map(change -> new Advice(change.stanza(), change.why(), file.withoutSecrets(change.lines())))
                 .toList();
         return new DryRun(
@@ -91,14 +90,14 @@ public record DryRun(
 
     private static List<String> notes(AdaptedJob job, JobModel model) {
         List<ServiceBlock> own = model.lastingServices();
-        List<String> notes = new ArrayList<>(ClosedPorts.of(job.spec()));
+        List<String> notes = new ArrayList<>(ClosedPorts.of(model));
         for (GroupBlock group : model.groups()) {
             group.lookups().stream()
                     .filter(lookup -> own.stream().noneMatch(lookup::finds)
                             && !lookup.service().matches("consul|nomad(-client)?" + (job.usesVault() ? "|vault" : "")))
                     .forEach(lookup -> notes.add("it looks up the service " + lookup.service() + " in "
                             + lookup.provider() + "; try it together with the job that provides that"));
-            Mounts.paths(job.spec().json().at(group.origin().pointer())).stream()
+            group.boundPaths().stream()
                     .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
                     .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
             if (model.type().equals("service") && group.count() == 1) {

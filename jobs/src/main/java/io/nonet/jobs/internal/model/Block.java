@@ -1,8 +1,12 @@
 package io.nonet.jobs.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.jobs.internal.values.Texts;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -41,11 +45,28 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
 
     /** All texts below a field. */
     List<String> texts(String path) {
-        return texts(json.at("/" + path)).toList();
+        return Texts.in(json.at("/" + path)).toList();
     }
 
-    private static Stream<String> texts(JsonNode json) {
-        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Block::texts);
+    /** The fields of an object, as texts. */
+    Map<String, String> map(String path) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        json.at("/" + path).forEachEntry((name, value) -> fields.put(name, value.asText("")));
+        return Collections.unmodifiableMap(fields);
+    }
+
+    /** The texts of all fields of this name, at any depth. */
+    List<String> findTexts(String field) {
+        return json.findValues(field).stream().map(value -> value.asText("")).toList();
+    }
+
+    /** Whether a list or an object has anything in it. */
+    boolean hasAny(String path) {
+        return !json.at("/" + path).isEmpty();
+    }
+
+    Optional<Block> givenBlock(String path) {
+        return Optional.of(block(path)).filter(Block::exists);
     }
 
     Optional<String> givenText(String path) {

@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
-import io.nonet.scenarios.workload.internal.Engines;
+import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;

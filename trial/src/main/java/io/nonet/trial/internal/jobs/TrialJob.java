@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Evaluation;
@@ -9,16 +8,14 @@ import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.scenarios.workload.internal.ClientProperties;
-import io.nonet.scenarios.workload.internal.JobParts;
-import io.nonet.scenarios.workload.internal.Mounts;
-import io.nonet.scenarios.workload.internal.Placement;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -55,7 +52,7 @@ public final class TrialJob {
                         model,
                         group,
                         planned.counts().getOrDefault(group.name(), 0),
-                        JobParts.scheduler(cluster.topology())))
+                        Placement.scheduler(cluster.topology())))
                 .filter(group -> group.count() > 0)
                 .toList();
     }
@@ -83,9 +80,9 @@ public final class TrialJob {
     /** The only client that a group's constraints allow, in a cluster of several. */
     public Optional<NodeSpec> onlyClientOf(Group group) {
         Topology topology = running.cluster().topology();
-        JsonNode json = spec().json().at(group.block().origin().pointer());
-        List<NodeSpec> allowed = ClientProperties.allowing(topology, spec().json(), json).stream()
-                .filter(client -> Mounts.volumes(json).stream().allMatch(name -> mayHaveVolume(topology, client, name)))
+        
+        List<NodeSpec> allowed = ClientProperties.allowing(topology, group.block()).stream()
+                .filter(client -> group.block().hostVolumes().stream().allMatch(name -> mayHaveVolume(topology, client, name)))
                 .toList();
         return allowed.size() == 1 && topology.nomadClients().size() > 1 && !isSystem()
                 ? Optional.of(allowed.get(0))

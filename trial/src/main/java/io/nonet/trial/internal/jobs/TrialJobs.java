@@ -4,6 +4,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
@@ -14,7 +15,6 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
-import io.nonet.scenarios.workload.internal.ClosedPorts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
 import java.time.Duration;
@@ -147,7 +147,7 @@ public final class TrialJobs {
                 if (problem.isPresent()) {
                     return Optional.of("Job " + job.id()
                             + (job.isBatch() ? " does not complete: " : " does not start: ") + problem.get()
-                            + ClosedPorts.of(job.spec()).stream()
+                            + ClosedPorts.of(job.model).stream()
                                     .map(sentence -> "\n" + sentence)
                                     .collect(Collectors.joining()));
                 }
