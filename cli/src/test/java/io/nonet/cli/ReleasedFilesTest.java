@@ -39,6 +39,8 @@ import io.nonet.reports.model.RunReader;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
+import io.nonet.topology.HostVolume;
+import io.nonet.topology.NodeGroup;
 import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
@@ -64,7 +66,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Nonet must still read the files of earlier releases, and files for other programs must keep their fields.
  *
  * <p>Earlier releases wrote the samples; do not edit them. Their keys give access to nothing. If a release changes a format, add a sample
- * of it beside the old one. Those in the folder {@code second} are of the second release.
+ * of it beside the old one. Those in the folders {@code second} and {@code third} are of these releases.
  */
 class ReleasedFilesTest {
     private static final Path RUNS = ReleasedLines.FOLDER.resolve("runs");
@@ -91,7 +93,9 @@ class ReleasedFilesTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"runs/20260301T120000.000Z-leader-election/run.json", "second/try/run.json"})
+    @ValueSource(
+            strings = {"runs/20260301T120000.000Z-leader-election/run.json", "second/try/run.json", "third/try/run.json"
+            })
     void readsAndWritesARunWithoutLoss(String sample) throws IOException {
         RecordedRun run = RunFileReader.read(ReleasedLines.FOLDER.resolve(sample));
         Path copy = folder.resolve("run.json");
@@ -113,10 +117,11 @@ class ReleasedFilesTest {
         requireKept(released("summary.json"), ReportFormat.JSON.text(RunReader.read(EARLIER)));
     }
 
-    @Test
-    void summaryOfATrialKeepsItsFields() throws IOException {
-        Path run = ReleasedLines.FOLDER.resolve("second/try/run.json");
-        requireKept(released("second/try/summary.json"), ReportFormat.JSON.text(RunReader.read(run)));
+    @ParameterizedTest
+    @ValueSource(strings = {"second", "third"})
+    void summaryOfATrialKeepsItsFields(String release) throws IOException {
+        Path run = ReleasedLines.FOLDER.resolve(release + "/try/run.json");
+        requireKept(released(release + "/try/summary.json"), ReportFormat.JSON.text(RunReader.read(run)));
     }
 
     @Test
@@ -182,6 +187,46 @@ class ReleasedFilesTest {
                 .current();
 
         assertThat(now.orElseThrow().allVersions()).containsExactly(new Versions("1.14.3", "1.6.1"));
+    }
+
+    @Test
+    void readsATopologyWithGroupsAclsAndVault() throws IOException {
+        Topology expected = Topology.builder()
+                .name("third")
+                .subnet(Subnet.parse("10.83.7.0/24"))
+                .versions(new Versions("1.14.3", "1.6.3"))
+                .group(NodeGroup.named("core").runs(Role.CONSUL_SERVER, Role.NOMAD_SERVER))
+                .group(NodeGroup.named("east")
+                        .names(List.of("pi-98"))
+                        .runs(Role.NOMAD_CLIENT)
+                        .datacenter("east")
+                        .nodeClass("small")
+                        .pool("edge")
+                        .meta("rack", "a")
+                        .drivers(Driver.DOCKER, Driver.RAW_EXEC)
+                        .hostVolume("data", "/srv/data")
+                        .hostVolume(new HostVolume("certs", "/etc/ssl/certs", true))
+                        .hostNetwork("public")
+                        .cpu(2000)
+                        .memory(1024)
+                        .privileged(true)
+                        .capability("net_admin"))
+                .acl(true)
+                .plainApi(true)
+                .offline(true)
+                .connect(true)
+                .vault(true)
+                .vaultVersion("1.13.2")
+                .clientDisks(true)
+                .build();
+
+        assertThat(TopologyFile.parse("saved.yaml", released("third/saved.yaml")))
+                .isEqualTo(expected);
+        assertThat(TopologyText.read("third", released("third/topology-label"))).contains(expected);
+        // It names no versions, and the defaults may change.
+        assertThat(TopologyFile.parse("by-hand.yaml", released("third/by-hand.yaml")))
+                .extracting(Topology::nodes, Topology::acl, Topology::vault, Topology::connect)
+                .containsExactly(expected.nodes(), true, true, true);
     }
 
     private static TopologyBuilder mixed() {

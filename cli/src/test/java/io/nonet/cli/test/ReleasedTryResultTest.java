@@ -1,0 +1,48 @@
+package io.nonet.cli.test;
+
+import io.nonet.cli.ReleasedJson;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.RunFinished;
+import io.nonet.observe.RunFileReader;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ReleasedTryResultTest {
+    /** The run and the output of one {@code nonet try --stand-ins --json}; the run without most of its requests. */
+    private static final Path SAMPLES = Path.of("src/test/resources/released/third/try");
+
+    @Test
+    void jsonKeepsTheFindingsOfTheThirdRelease() throws IOException {
+        List<JobTried> tried = new ArrayList<>();
+        List<RunFinished> ends = new ArrayList<>();
+        RunFileReader.read(SAMPLES.resolve("run.json"), seen -> {
+            if (seen.observation() instanceof JobTried one) {
+                tried.add(one);
+            } else if (seen.observation() instanceof RunFinished end) {
+                ends.add(end);
+            }
+        });
+        TrialResult result = new TrialResult(
+                ends.get(0).verdict(),
+                ends.get(0).reason(),
+                tried,
+                List.of(),
+                new Substitutes(true, List.of(), List.of()));
+
+        String now = TryOutput.json(
+                        "web.nomad",
+                        result,
+                        new TryOutput.Setting(List.of(), false),
+                        Optional.of(Path.of("runs/latest/report.html")))
+                .toString();
+
+        ReleasedJson.requireKept(Files.readString(SAMPLES.resolve("result.json")), now);
+    }
+}
