@@ -3,12 +3,15 @@ package io.nonet.observe;
 import static java.util.Objects.requireNonNull;
 
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,20 @@ public final class Redaction {
             "-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----.*?(?:-----END [A-Z0-9 ]{0,40}PRIVATE KEY-----|\\z)",
             Pattern.DOTALL);
 
+    private static final String MARK = "[redacted]";
+
+    /** Where a text was shortened. */
+    private static final Pattern ELLIPSIS = Pattern.compile(" ?(?:…|\\.\\.\\.)");
+
+    /** A text of this length may have been shortened without a mark: the lowest such limit, that of an answer in an error. */
+    private static final int SHORTEST_LIMIT = 200;
+
+    /** Fewer characters before a cut are likely to be those of another word. */
+    private static final int SHORTEST_BEGINNING = 8;
+
+    /** The parts of observations that have only Nonet's own names, by which reports find things. */
+    private static final Set<String> OWN_NAMES = Set.of("node", "disturbance");
+
     private final List<String> secrets;
 
     private Redaction(List<String> secrets) {
@@ -31,12 +48,8 @@ public final class Redaction {
 
     /** Removes private keys and these secrets, such as gossip keys; blank ones are ignored. */
     public static Redaction of(Collection<String> secrets) {
-        // The longest first: if one secret is the beginning of another, the rest of the longer one must not stay.
-        return new Redaction(secrets.stream()
-                .filter(secret -> !secret.isBlank())
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .toList());
+        return new Redaction(
+                secrets.stream().filter(secret -> !secret.isBlank()).distinct().toList());
     }
 
     /** Also removes these secrets. */
@@ -44,13 +57,52 @@ public final class Redaction {
         return of(Stream.concat(secrets.stream(), more.stream()).toList());
     }
 
-    /** Replaces each secret in the text with {@code [redacted]}. */
+    /** Replaces each secret in the text with {@code [redacted]}, and the beginning of one where the text was cut off. Safe to repeat. */
     public String apply(String text) {
-        String redacted = PRIVATE_KEY.matcher(text).replaceAll("[redacted private key]");
-        for (String secret : secrets) {
-            redacted = redacted.replace(secret, "[redacted]");
+        String rest = PRIVATE_KEY.matcher(text).replaceAll("[redacted private key]");
+        if (secrets.isEmpty()) {
+            return rest;
         }
-        return redacted;
+        StringBuilder redacted = new StringBuilder();
+        int done = 0;
+        // Secrets may overlap, so all are found before any is replaced.
+        for (Map.Entry<Integer, Integer> found : find(rest).entrySet()) {
+            if (found.getKey() >= done) {
+                redacted.append(rest, done, found.getKey()).append(MARK);
+            }
+            done = Math.max(done, found.getValue());
+        }
+        return redacted.append(rest, done, rest.length()).toString();
+    }
+
+    /** Where secrets end, by where they start. */
+    private SortedMap<Integer, Integer> find(String text) {
+        SortedMap<Integer, Integer> ends = new TreeMap<>();
+        List<Integer> cuts = new ArrayList<>();
+        ELLIPSIS.matcher(text).results().forEach(mark -> cuts.add(mark.start()));
+        if (text.length() >= SHORTEST_LIMIT) {
+            cuts.add(text.length());
+        }
+        // An earlier mark stays whole, even if a secret is a part of it.
+        addAll(text, MARK, ends);
+        for (String secret : secrets) {
+            addAll(text, secret, ends);
+            for (int cut : cuts) {
+                for (int length = Math.min(cut, secret.length() - 1); length >= SHORTEST_BEGINNING; length--) {
+                    if (text.regionMatches(cut - length, secret, 0, length)) {
+                        ends.merge(cut - length, cut, Math::max);
+                        break;
+                    }
+                }
+            }
+        }
+        return ends;
+    }
+
+    private static void addAll(String text, String secret, Map<Integer, Integer> ends) {
+        for (int at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + 1)) {
+            ends.merge(at, at + secret.length(), Math::max);
+        }
     }
 
     /** The observation without secrets in any of its texts; the same object if no secrets are known. */
@@ -84,7 +136,8 @@ public final class Redaction {
         @Nullable Object[] values = new Object[fields.length];
         try {
             for (int i = 0; i < fields.length; i++) {
-                values[i] = redacted(fields[i].getAccessor().invoke(original));
+                Object value = fields[i].getAccessor().invoke(original);
+                values[i] = OWN_NAMES.contains(fields[i].getName()) ? value : redacted(value);
             }
             return original.getClass().getConstructor(types).newInstance(values);
         } catch (ReflectiveOperationException e) {

@@ -18,6 +18,36 @@ class RedactionTest {
     }
 
     @Test
+    void leavesNothingOfSecretsThatOverlap() {
+        assertThat(Redaction.of(List.of("first-shared", "shared-second")).apply("a first-shared-second b"))
+                .isEqualTo("a [redacted] b");
+    }
+
+    @Test
+    void isSafeToRepeat() {
+        Redaction redaction = Redaction.of(List.of("acted", "hunter2"));
+        assertThat(redaction.apply(redaction.apply("hunter2 acted"))).isEqualTo("[redacted] [redacted]");
+    }
+
+    @Test
+    void removesTheBeginningOfASecretOnlyWhereATextWasCutOff() {
+        Redaction redaction = Redaction.of(List.of("payment-service-8f3a91c2"));
+        String filler = "x".repeat(200);
+
+        assertThat(redaction.apply("a payment-service-8f… b payment-serv … [cut] c payment-s..."))
+                .isEqualTo("a [redacted]… b [redacted] … [cut] c [redacted]...");
+        assertThat(redaction.apply(filler + "payment-service-8f")).isEqualTo(filler + "[redacted]");
+        assertThat(redaction.apply("payment-service")).isEqualTo("payment-service");
+    }
+
+    @Test
+    void observationKeepsTheNameOfItsNode() {
+        assertThat(Redaction.of(List.of("east", "hunter2"))
+                        .applyTo(new Observation.LogLine("east-0", "nomad", "hunter2")))
+                .isEqualTo(new Observation.LogLine("east-0", "nomad", "[redacted]"));
+    }
+
+    @Test
     void ignoresBlankSecrets() {
         assertThat(Redaction.of(List.of("", " ")).apply("a b")).isEqualTo("a b");
     }
