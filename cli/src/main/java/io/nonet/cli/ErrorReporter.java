@@ -44,7 +44,12 @@ record ErrorReporter(Terminal terminal, boolean debug)
             suggestion(first, command).ifPresent(word -> terminal.say("  Did you mean " + word + "?"));
         } else {
             // Picocli's message starts with "Error: " if an option of a group is missing.
-            terminal.say("nonet: " + String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", ""));
+            String message = String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", "");
+            // It also repeats a value without a name, which may be a secret.
+            terminal.say("nonet: "
+                    + message.replaceFirst(
+                            "(?s)^Value for option option '(.*?)' \\((.*?)\\) should be in KEY=VALUE format.*",
+                            "$1: expected $2, found no equals sign"));
         }
         terminal.say("  See " + command.getCommandSpec().qualifiedName() + " --help.");
         return ExitCode.USAGE;

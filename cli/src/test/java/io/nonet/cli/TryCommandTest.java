@@ -52,6 +52,13 @@ class TryCommandTest {
         assertThat(terminal.said()).contains(named);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--var", "--key", "--nomad-variable", "--meta", "--secret"})
+    void doesNotRepeatAValueWithoutAName(String option) {
+        assertThat(run("web.nomad", option, "hunter2")).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains(option).doesNotContain("hunter2");
+    }
+
     @Test
     void refusesSeveralClustersInPlaceOfARunningOne() {
         assertThat(run("web.nomad", "--parallel", "2", "--cluster", "mine")).isEqualTo(ExitCode.USAGE);

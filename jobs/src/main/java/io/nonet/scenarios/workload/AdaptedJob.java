@@ -54,7 +54,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
             try {
                 return new AdaptedJob(file, parser.apply(file.withText(hcl)), Substitutes.of(madeUp), unset);
             } catch (JobFileException e) {
-                String error = Story.reason(e);
+                String error = e.reasonWithValues();
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
                         .filter(name -> !unset.contains(name))
                         .toList();
@@ -74,7 +74,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                     throw unset.isEmpty()
                             ? e
                             : new JobFileException(
-                                    error + "\nThis is with placeholders. " + Obstacles.ofUnset(unset), e);
+                                    Story.reason(e) + "\nThis is with placeholders. " + Obstacles.ofUnset(unset), e);
                 }
                 unset.addAll(more);
                 hcl = filled;

@@ -9,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.junit.Story;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -17,6 +18,7 @@ import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Gives the Nomad clients and their Docker engines new settings, restarts them, and waits until they are ready. */
@@ -24,6 +26,9 @@ final class ClientRestart {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String LOGIN = "/root/.docker/config.json";
+    /** Says {@code true} if the user has logins that only their computer can use. Like a login, it stays for later jobs. */
+    private static final String LACKS_LOGINS = "/etc/nonet/lacks-logins";
+
     private static final String PROXY = "/etc/nonet/dockerd-proxy";
     /** Key in the clients' {@code meta}: its value shows that a client runs with the new settings. */
     private static final String SETTINGS_ID = "nonet.settings";
@@ -43,11 +48,19 @@ final class ClientRestart {
     /** Also applies the files that were added to the agents' configuration. */
     static void run(Cluster cluster, JobNeeds.Registry registry) {
         String settingsId = UUID.randomUUID().toString();
-        List<MachineFile> files = settings(registry, settingsId);
+        Optional<DockerLogin> login = registry.login().map(DockerLogin::read);
+        login.flatMap(DockerLogin::warning).ifPresent(new Story(cluster.timeline())::warn);
+        List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
         Parallel.forEach(clients, client -> configure(cluster.topology(), cluster.machine(client), registry, files));
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
+    }
+
+    /** Whether a credential store on the user's computer has logins that this client did not get. */
+    static boolean lacksLogins(Machine client) {
+        return client.exec(TIMEOUT, List.of("grep", "-qs", "true", LACKS_LOGINS))
+                .succeeded();
     }
 
     private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {
@@ -66,7 +79,6 @@ final class ClientRestart {
         machine.write(files);
         if (registry.isGiven() && topology.drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
-
                 machine.run(
                         TIMEOUT,
                         "cannot give Nomad the registry login",
@@ -79,9 +91,13 @@ final class ClientRestart {
         machine.services().restart(Service.NOMAD);
     }
 
-    private static List<MachineFile> settings(JobNeeds.Registry registry, String settingsId) {
+    private static List<MachineFile> settings(
+            JobNeeds.Registry registry, Optional<DockerLogin> login, String settingsId) {
         List<MachineFile> files = new ArrayList<>();
-        registry.login().ifPresent(login -> files.add(new MachineFile(LOGIN, ValuesFile.text(login), 0600)));
+        login.ifPresent(given -> {
+            files.add(new MachineFile(LOGIN, given.forClients(), 0600));
+            files.add(new MachineFile(LACKS_LOGINS, String.valueOf(given.usesStore()), 0600));
+        });
         registry.mirror().ifPresent(mirror -> {
             ObjectNode engine = Json.object();
             engine.putArray("registry-mirrors").add(mirror);

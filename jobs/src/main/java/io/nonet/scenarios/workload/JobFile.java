@@ -15,7 +15,6 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
-import io.nonet.observe.Redaction;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TextDecoder;
 import java.io.BufferedInputStream;
@@ -31,10 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A job file: HCL, or the JSON that {@code nomad job run -output} prints.
@@ -55,20 +51,6 @@ public record JobFile(
         JobNeeds needs) {
     /** Nomad's name for job files that it gets over its API. */
     private static final String NAME_AT_NOMAD = "input.hcl";
-
-    /** A text in a file of variables, in HCL or JSON. */
-    private static final Pattern TEXT_VALUE = Pattern.compile("[=:]\\s*\"([^\"\\n]*)\"");
-
-    /** Shorter values, such as {@code 3} or {@code info}, occur in many texts that have nothing to do with them. */
-    private static final int SHORTEST_SECRET = 8;
-
-    /** For a value in Vault, which is known to be secret. */
-    private static final int SHORTEST_IN_VAULT = 4;
-
-    /** To hide these would break the names of nodes and disturbances. */
-    private static final Set<String> COMMON_WORDS = Set.of(
-            "nomad", "consul", "vault", "nonet", "node", "client", "server", "agent", "docker", "secret", "test",
-            "true", "false");
 
     private static final int LARGEST_STREAM = 8 << 20;
 
@@ -198,7 +180,7 @@ public record JobFile(
      *     reads more than 2000 files or 8 MB
      */
     public JobSpec parse(Cluster cluster) {
-        cluster.timeline().keepSecret(secrets());
+        cluster.timeline().keepSecret(GivenValues.toHide(this));
         Topology topology = cluster.topology();
         boolean isTextAlone = path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !isJobInJson();
         return isTextAlone
@@ -222,10 +204,11 @@ public record JobFile(
         } catch (JobFileException e) {
             throw TemplateLanguage.ofRefused(this, Story.reason(e))
                     .map(words -> new JobFileException(words, e))
-                    .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl));
+                    .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl))
+                    .without(GivenValues.redaction(this));
         }
         TemplateLanguage.ofParsed(this, spec).ifPresent(words -> {
-            throw new JobFileException(words);
+            throw new JobFileException(withoutSecrets(words));
         });
         return spec;
     }
@@ -266,38 +249,9 @@ public record JobFile(
         return callNomad(() -> nomad.inNamespace(spec.namespace()).jobs().plan(spec));
     }
 
-    /** The values that were given for the job, line by line, since logs show a text of several lines that way. */
-    List<String> secrets() {
-        List<String> values = new ArrayList<>(variables.values());
-        values.addAll(environment().values());
-        for (Path file : variableFiles) {
-            TEXT_VALUE.matcher(ValuesFile.text(file)).results().forEach(text -> values.add(text.group(1)));
-        }
-        values.addAll(needs.consulKeys().values());
-        needs.nomadVariables().values().forEach(items -> values.addAll(items.values()));
-        values.addAll(needs.dispatch().meta().values());
-        needs.registry().proxy().ifPresent(values::add);
-        needs.registry().mirror().filter(address -> address.contains("@")).ifPresent(values::add);
-        Stream<String> inVault = needs.vault().secrets().values().stream().flatMap(secret -> secret.values().stream());
-        return Stream.concat(lines(values.stream(), SHORTEST_SECRET), toHide(inVault).stream())
-                .toList();
-    }
-
-    /** Those lines of values in Vault that a run hides: not a short one that stands in the file, such as the job's name. */
-    List<String> toHide(Stream<String> values) {
-        return lines(values, SHORTEST_IN_VAULT)
-                .filter(line ->
-                        line.length() >= SHORTEST_SECRET || !(hcl.contains(line) || COMMON_WORDS.contains(line)))
-                .toList();
-    }
-
-    private static Stream<String> lines(Stream<String> values, int shortest) {
-        return values.flatMap(String::lines).map(String::strip).filter(line -> line.length() >= shortest);
-    }
-
     /** A text without the values that were given for the job. */
     public String withoutSecrets(String text) {
-        return Redaction.of(secrets()).apply(text);
+        return GivenValues.redaction(this).apply(text);
     }
 
     /** The environment variables {@code NOMAD_VAR_…}; they apply only to a file that was read. */

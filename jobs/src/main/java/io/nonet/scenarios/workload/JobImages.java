@@ -130,6 +130,15 @@ final class JobImages {
         if (error.isEmpty() && !isOffline) {
             return Optional.empty();
         }
+        if (LocalImage.find(image.name()).isEmpty() && ClientRestart.lacksLogins(cluster.machine(without.get(0)))) {
+            error += new Story(cluster.timeline())
+                    .await(
+                            "wait until your Docker has pulled " + image.name(),
+                            LocalImage.LOAD_LIMIT,
+                            () -> DockerLogin.pullOnHost(image.name(), LocalImage.LOAD_LIMIT))
+                    .map("\n  docker pull on this computer failed, too: "::concat)
+                    .orElse("");
+        }
         Optional<LocalImage> local = LocalImage.find(image.name());
         if (local.isPresent()) {
             String copy = image.copyName();

@@ -88,8 +88,10 @@ public final class JobSettings {
             needs = needs.withSharing(volume.getKey(), sharing(volume.getValue()));
         }
         needs = property("stand-ins").filter(Boolean::parseBoolean).isPresent() ? needs.withStandIns() : needs;
-        return needs.withRegistry(new Registry(
-                        property("registry-mirror"), property("registry-login").map(Path::of), property("proxy")))
+        Optional<Path> login = property("registry-login").map(Path::of);
+        // A wrong file is refused before a cluster is launched.
+        login.ifPresent(DockerLogin::read);
+        return needs.withRegistry(new Registry(property("registry-mirror"), login, property("proxy")))
                 .withDispatch(new Dispatch(
                         propertiesBelow("meta"), property("payload").map(Path::of)));
     }

@@ -105,6 +105,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+        try {
+            return provideAndPlan(cluster, job);
+        } catch (JobFileException e) {
+            throw e.without(cluster.timeline().redaction());
+        }
+    }
+
+    private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job) {
         JobFile file = job.file();
         Topology topology = cluster.topology();
         Story story = new Story(cluster.timeline());

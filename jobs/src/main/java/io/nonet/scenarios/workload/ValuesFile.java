@@ -1,10 +1,11 @@
 package io.nonet.scenarios.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.nonet.client.Json;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.internal.Engines;
@@ -52,7 +53,11 @@ final class ValuesFile {
     static Map<String, Map<String, String>> nomadVariables(Path file) {
         String text = text(file);
         if (!text.stripLeading().startsWith("{") && !text.stripLeading().startsWith("[")) {
-            return byPath(lines(file, text));
+            // What stands before the equals sign may be a line of a value.
+            return byPath(
+                    lines(file, text),
+                    name -> file
+                            + ": expected only lines PATH/ITEM=VALUE, such as nomad/jobs/shop/password=…; a value of several lines needs JSON");
         }
         Map<String, Map<String, String>> variables = new LinkedHashMap<>();
         JsonNode json = json(file, text);
@@ -133,13 +138,16 @@ final class ValuesFile {
         return values;
     }
 
-    private static JsonNode json(Path file, String text) {
+    /** @throws JobFileException without the text, if it is no JSON */
+    static JsonNode json(Path file, String text) {
         try {
-            return requireNonNull(Json.parse(text, JsonNode.class));
+            return requireNonNullElse(Json.parse(text, JsonNode.class), NullNode.getInstance());
         } catch (JsonProcessingException e) {
             // Without the cause, which quotes the text.
-            throw new JobFileException(file + ": expected JSON, found a syntax error at line "
-                    + e.getLocation().getLineNr());
+            throw new JobFileException(file + ": expected JSON, found a syntax error"
+                    + (e.getLocation() == null
+                            ? ""
+                            : " at line " + e.getLocation().getLineNr()));
         }
     }
 

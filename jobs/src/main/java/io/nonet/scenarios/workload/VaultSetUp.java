@@ -142,7 +142,8 @@ final class VaultSetUp {
                 hideBelow(mount, version, folder + name);
             } else {
                 new Secret(mount, version, folder + name).read(vault).ifPresent(values -> cluster.timeline()
-                        .keepSecret(job.file().toHide(JobParts.values(values))));
+                        .keepSecret(GivenValues.inVault(
+                                job.file(), JobParts.values(values).toList())));
             }
         }
     }

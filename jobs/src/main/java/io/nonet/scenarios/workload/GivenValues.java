@@ -1,0 +1,64 @@
+package io.nonet.scenarios.workload;
+
+import io.nonet.jobs.internal.values.SecretValues;
+import io.nonet.observe.Redaction;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+/** Collects the values that were given for a job, to hide them. {@link SecretValues} has the rule for what stays visible. */
+final class GivenValues {
+    /** A job file is a record, which has no room for this. */
+    private static final Map<JobFile, Known> KNOWN = new WeakHashMap<>();
+
+    /** @param stamps the times and sizes of the files that were read for it */
+    private record Known(List<Long> stamps, Redaction redaction) {}
+
+    private GivenValues() {}
+
+    /**
+     * All texts to hide.
+     *
+     * @throws JobFileException if a file of variables or the registry login cannot be read
+     */
+    static List<String> toHide(JobFile file) {
+        JobNeeds needs = file.needs();
+        SecretValues values = new SecretValues(file.hcl())
+                .addValues(file.variables().values())
+                .addValues(file.environment().values())
+                .addValues(needs.consulKeys().values())
+                .addValues(needs.dispatch().meta().values());
+        file.variableFiles().forEach(path -> values.addVariableFile(ValuesFile.text(path)));
+        needs.nomadVariables().values().forEach(items -> values.addValues(items.values()));
+        needs.vault().secrets().values().forEach(secret -> values.addPasswords(secret.values()));
+        JobNeeds.Registry registry = needs.registry();
+        values.addValues(registry.proxy().stream().toList());
+        values.addValues(registry.mirror().filter(address -> address.contains("@")).stream()
+                .toList());
+        registry.login()
+                .ifPresent(login -> values.addPasswords(DockerLogin.read(login).passwords()));
+        return values.texts();
+    }
+
+    /** The texts to hide for values that a script has put into Vault. */
+    static List<String> inVault(JobFile file, Collection<String> values) {
+        return new SecretValues(file.hcl()).addPasswords(values).texts();
+    }
+
+    /** Removes {@link #toHide}. Reads files again only if they have changed. */
+    static synchronized Redaction redaction(JobFile file) {
+        List<Long> stamps = Stream.concat(file.variableFiles().stream(), file.needs().registry().login().stream())
+                .map(Path::toFile)
+                .flatMap(read -> Stream.of(read.lastModified(), read.length()))
+                .toList();
+        Known known = KNOWN.get(file);
+        if (known == null || !known.stamps().equals(stamps)) {
+            known = new Known(stamps, Redaction.of(toHide(file)));
+            KNOWN.put(file, known);
+        }
+        return known.redaction();
+    }
+}

@@ -1,0 +1,66 @@
+package io.nonet.scenarios.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DockerLoginTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void clientsGetOnlyLoginsThatDockerAccepts() throws IOException {
+        DockerLogin login = DockerLogin.read(write("""
+                {"auths": {"a": {"auth": "bWU6aHVudGVyMg==", "email": "x"}, "empty": {}, "null": null, "wrong": {"auth": "?"},
+                           "no-user": {"auth": "aHVudGVyMg=="}, "b": {"identitytoken": "t0ken"}},
+                 "currentContext": "colima", "proxies": {"default": {"httpProxy": "http://p"}}, "plugins": {"x": {}}}
+                """));
+
+        assertThat(login.forClients())
+                .isEqualTo("{\"auths\":{\"a\":{\"auth\":\"bWU6aHVudGVyMg==\"},\"b\":{\"identitytoken\":\"t0ken\"}}}");
+        assertThat(login.passwords()).contains("hunter2", "bWU6aHVudGVyMg==", "t0ken");
+        assertThat(login.usesStore()).isFalse();
+        assertThat(login.warning()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"auths\": {\"r\": {}}, \"credsStore\": \"pass\"}",
+                "{\"credHelpers\": {\"r\": \"ecr-login\"}}",
+                "{\"auths\": null}",
+                ""
+            })
+    void warnsIfTheClientsGetNoLogin(String text) throws IOException {
+        DockerLogin login = DockerLogin.read(write(text));
+
+        assertThat(login.forClients()).isEqualTo("{\"auths\":{}}");
+        assertThat(login.usesStore()).isEqualTo(text.contains("cred"));
+        assertThat(login.warning()).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "{\"auths\": hunter2}", "[\"hunter2\"]", "\"hunter2\"", "null"})
+    void settingsRefuseAnotherFileWithoutItsContent(String text) throws IOException {
+        Properties settings = new Properties();
+        settings.setProperty("nonet.job.registry-login", write(text).toString());
+
+        assertThatThrownBy(() -> JobSettings.apply(settings, new JobFile("web", "")))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("config.json")
+                .hasMessageNotContaining("hunter2")
+                .hasNoCause();
+    }
+
+    private Path write(String text) throws IOException {
+        return Files.writeString(folder.resolve("config.json"), text);
+    }
+}

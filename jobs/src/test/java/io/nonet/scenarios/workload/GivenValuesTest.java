@@ -1,0 +1,88 @@
+package io.nonet.scenarios.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.observe.Redaction;
+import io.nonet.scenarios.workload.JobNeeds.Dispatch;
+import io.nonet.scenarios.workload.JobNeeds.Registry;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GivenValuesTest {
+    private static final JobFile WEB = new JobFile("web", "");
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void hidesTheValuesOfAVariableFile(String charset) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("prod.vars"),
+                "\uFEFFlicence = <<END\r\nfrom-a-heredoc\r\nEND\r\npasswords = [\"from-a-list\"]\r\n",
+                Charset.forName(charset));
+
+        assertThat(WEB.withVariableFile(file).withoutSecrets("passwords from-a-heredoc from-a-list"))
+                .isEqualTo("passwords [redacted] [redacted]");
+    }
+
+    @Test
+    void hidesValuesOfEachSource() throws IOException {
+        Path login = Files.writeString(
+                folder.resolve("config.json"),
+                "{\"auths\": {\"r\": {\"username\": \"me\", \"password\": \"of-login\"}}}");
+        JobNeeds needs = JobNeeds.NONE
+                .withConsulKey("a", "{\"b\": \"of-a-key\"}")
+                .withNomadVariable("a", "b", "of-an-item")
+                .withVault(VaultNeeds.NONE.withSecret("kv/a", "b", "of-vault"))
+                .withDispatch(new Dispatch(Map.of("a", "of-the-meta"), Optional.empty()))
+                .withRegistry(new Registry(Optional.empty(), Optional.of(login), Optional.of("http://me:of-proxy@p")));
+
+        assertThat(WEB.withVariable("a", "[\"of-a-variable\"]")
+                        .withNeeds(needs)
+                        .withoutSecrets("of-a-variable of-a-key of-an-item of-vault of-the-meta of-login of-proxy")
+                        .split(" ", -1))
+                .containsOnly("[redacted]");
+    }
+
+    @Test
+    void readsAFileAgainOnlyIfItHasChanged() throws IOException {
+        Path file = Files.writeString(folder.resolve("prod.vars"), "a = \"first-value\"");
+        JobFile job = WEB.withVariableFile(file);
+        assertThat(GivenValues.redaction(job)).isSameAs(GivenValues.redaction(job));
+
+        Files.writeString(file, "a = \"the-second-value\"");
+
+        assertThat(job.withoutSecrets("the-second-value")).isEqualTo("[redacted]");
+    }
+
+    @Test
+    void refusalHasNoValueInItsMessageOrCauses() {
+        JobFileException refusal = new JobFileException("wrong: hunter2", new IllegalStateException("hunter2"))
+                .without(Redaction.of(List.of("hunter2")));
+
+        assertThat(refusal).hasMessage("wrong: [redacted]").hasNoCause();
+        assertThat(refusal.reasonWithValues()).isEqualTo("wrong: hunter2");
+    }
+
+    @Test
+    void addressOfAMirrorIsSecretOnlyWithALogin() {
+        assertThat(secretsWithMirror("https://me:hunter2@mirror.example"))
+                .contains("https://me:hunter2@mirror.example", "hunter2");
+        assertThat(secretsWithMirror("https://mirror.example")).isEmpty();
+    }
+
+    private static List<String> secretsWithMirror(String address) {
+        Registry registry = new Registry(Optional.of(address), Optional.empty(), Optional.empty());
+        return GivenValues.toHide(WEB.withNeeds(JobNeeds.NONE.withRegistry(registry)));
+    }
+}
