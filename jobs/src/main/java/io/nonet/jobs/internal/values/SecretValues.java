@@ -95,6 +95,7 @@ public final class SecretValues {
                 continue;
             }
             hide(text, arePasswords);
+            Spellings.echoed(text).lines().forEach(line -> hide(line.strip(), arePasswords));
             URL_PASSWORD.matcher(text).results().forEach(url -> {
                 hide(url.group(1), true);
                 hide(decoded(url.group(1)), true);

@@ -9,10 +9,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The ways in which Nomad, Nonet and common programs print a text again. */
 final class Spellings {
+    /** {@code \c} ends the output. */
+    private static final Pattern ECHO_ESCAPE = Pattern.compile("(?s)\\\\([abfnrtv\\\\]|c.*)");
+
     private Spellings() {}
 
     static Set<String> of(String text) {
@@ -36,6 +41,14 @@ final class Spellings {
         all.addAll(List.of(inQuery, inQuery.replace("+", "%20")));
         all.add(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
         return all;
+    }
+
+    /** As the {@code echo} of Debian's {@code sh} prints a text: it obeys backslashes. */
+    static String echoed(String text) {
+        return ECHO_ESCAPE.matcher(text).replaceAll(escape -> {
+            int known = "abfnrtv\\".indexOf(escape.group(1));
+            return known < 0 ? "" : Matcher.quoteReplacement("\u0007\b\f\n\r\t\u000b\\".substring(known, known + 1));
+        });
     }
 
     /** @param other spells the characters for which languages have no escape in common */

@@ -44,6 +44,7 @@ class SecretValuesTest {
             `wide   and\tapart`                | wide and apart
             `wide   and\tapart`                | wide   and\\tapart
             `grün\t"und" blau`                 | gr\\xc3\\xbcn\\x09\\"und\\" blau
+            back\\\\slash\\tand-tab               | `back\\slash\tand-tab`
             it's a secret                      | it'\\''s a secret
             p@ss/w rd+1                        | p%40ss%2Fw+rd%2B1
             hunter2hunter2                     | aHVudGVyMmh1bnRlcjI=
