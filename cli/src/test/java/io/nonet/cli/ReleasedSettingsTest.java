@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +46,8 @@ class ReleasedSettingsTest {
 
     private static String withoutComments(Path file) {
         try {
-            return COMMENT.matcher(Files.readString(file)).replaceAll("");
+            // Some samples are binary.
+            return COMMENT.matcher(Files.readString(file, ISO_8859_1)).replaceAll("");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
