@@ -114,6 +114,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+        try {
+            return provideAndPlan(cluster, job);
+        } catch (JobFileException e) {
+            throw e.without(cluster.timeline().redaction());
+        }
+    }
+
+    private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job) {
         JobFile file = job.file();
         cluster.timeline().keepSecret(file.secrets());
         Topology topology = cluster.topology();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation.JobTried;
@@ -59,8 +60,6 @@ final class ClusterTrial {
     /** For a service without a check to begin to listen. */
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
-    /** Shorter texts occur in many that have nothing to do with them. */
-    private static final int SHORTEST_SECRET = 8;
 
     private final TrialOptions options;
     private final Agenda agenda;
@@ -105,10 +104,7 @@ final class ClusterTrial {
         try {
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()
-                    .keepSecret(options.requests.stream()
-                            .map(ServiceRequest::body)
-                            .filter(body -> body.length() >= SHORTEST_SECRET)
-                            .toList());
+                    .keepSecret(SecretValues.toHide(options.requests.stream().map(ServiceRequest::body).toList()));
             TrialJobs jobs = TrialJobs.plan(cluster, read());
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), options.service, options.requests);
