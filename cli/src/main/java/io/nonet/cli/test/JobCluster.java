@@ -118,7 +118,11 @@ public final class JobCluster extends CommandOptions {
     }
 
     private static String withoutSecrets(List<JobFile> files, String text) {
-        return files.get(0).withoutSecrets(text);
+        String hidden = text;
+        for (JobFile file : files) {
+            hidden = file.withoutSecrets(hidden);
+        }
+        return hidden;
     }
 
     public static LoneMachine start(CliContext context, Topology topology) {

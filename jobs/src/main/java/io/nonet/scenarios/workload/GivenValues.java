@@ -1,5 +1,6 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.observe.Redaction;
 import java.nio.file.Path;
@@ -29,10 +30,10 @@ final class GivenValues {
         SecretValues values = new SecretValues(file.hcl())
                 .addValues(file.variables().values())
                 .addValues(file.environment().values())
-                .addValues(needs.consulKeys().values())
+                .addValues(given(needs, needs.consulKeys()))
                 .addValues(needs.dispatch().meta().values());
         file.variableFiles().forEach(path -> values.addVariableFile(ValuesFile.text(path)));
-        needs.nomadVariables().values().forEach(items -> values.addValues(items.values()));
+        needs.nomadVariables().values().forEach(items -> values.addValues(given(needs, items)));
         needs.vault().secrets().values().forEach(secret -> values.addPasswords(secret.values()));
         JobNeeds.Registry registry = needs.registry();
         values.addValues(registry.proxy().stream().toList());
@@ -41,6 +42,13 @@ final class GivenValues {
         registry.login()
                 .ifPresent(login -> values.addPasswords(DockerLogin.read(login).passwords()));
         return values.texts();
+    }
+
+    /** Without the placeholders that a job with stand-ins has among its needs. */
+    private static List<String> given(JobNeeds needs, Map<String, String> values) {
+        return values.values().stream()
+                .filter(value -> !needs.standIns() || !value.matches("(?i)" + TemplateData.PLACEHOLDER + "(=1)?"))
+                .toList();
     }
 
     /** The texts to hide for values that a script has put into Vault. */

@@ -2,8 +2,8 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.ServiceClient.Target;
 import java.time.Duration;

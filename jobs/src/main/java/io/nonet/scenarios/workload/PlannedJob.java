@@ -123,7 +123,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
 
     private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job) {
         JobFile file = job.file();
-        cluster.timeline().keepSecret(file.secrets());
+        cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
         Story story = new Story(cluster.timeline());
         List<String> obstacles = job.obstacles(topology);

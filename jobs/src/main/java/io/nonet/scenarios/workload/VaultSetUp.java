@@ -140,8 +140,8 @@ final class VaultSetUp {
                 hideBelow(mount, version, folder + name);
             } else {
                 new Secret(mount, version, folder + name).read(vault).ifPresent(values -> cluster.timeline()
-                        .keepSecret(GivenValues.inVault(
-                                job.file(), Texts.in(values).toList())));
+                        .keepSecret(
+                                GivenValues.inVault(job.file(), Texts.in(values).toList())));
             }
         }
     }

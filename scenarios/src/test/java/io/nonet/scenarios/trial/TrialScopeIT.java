@@ -102,7 +102,9 @@ class TrialScopeIT {
     void aFaultThatEndsBeforeItsTimeShowsNothing(Cluster cluster) {
         TrialResult result = Trial.of(job("web", 2).file())
                 .against(Disturbance.LOST_CONSUL_AGENT)
-                .check(moment -> cluster.topology().nomadClients().forEach(client -> cluster.machine(client).services().start(Service.CONSUL)))
+                .check(moment -> cluster.topology()
+                        .nomadClients()
+                        .forEach(client -> cluster.machine(client).services().start(Service.CONSUL)))
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);

@@ -80,9 +80,10 @@ public final class TrialJob {
     /** The only client that a group's constraints allow, in a cluster of several. */
     public Optional<NodeSpec> onlyClientOf(Group group) {
         Topology topology = running.cluster().topology();
-        
+
         List<NodeSpec> allowed = ClientProperties.allowing(topology, group.block()).stream()
-                .filter(client -> group.block().hostVolumes().stream().allMatch(name -> mayHaveVolume(topology, client, name)))
+                .filter(client ->
+                        group.block().hostVolumes().stream().allMatch(name -> mayHaveVolume(topology, client, name)))
                 .toList();
         return allowed.size() == 1 && topology.nomadClients().size() > 1 && !isSystem()
                 ? Optional.of(allowed.get(0))

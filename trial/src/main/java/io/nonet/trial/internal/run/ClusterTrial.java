@@ -60,7 +60,6 @@ final class ClusterTrial {
     /** For a service without a check to begin to listen. */
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
-
     private final TrialOptions options;
     private final Agenda agenda;
     private final Cluster cluster;
@@ -104,7 +103,8 @@ final class ClusterTrial {
         try {
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()
-                    .keepSecret(SecretValues.toHide(options.requests.stream().map(ServiceRequest::body).toList()));
+                    .keepSecret(SecretValues.toHide(
+                            options.requests.stream().map(ServiceRequest::body).toList()));
             TrialJobs jobs = TrialJobs.plan(cluster, read());
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), options.service, options.requests);
@@ -181,6 +181,7 @@ final class ClusterTrial {
                     Verdict.PASSED,
                     jobs.all.stream()
                             .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
+                            .map(cluster.timeline().redaction()::apply)
                             .collect(Collectors.joining(" "))));
         }
         Disks disks = new Disks(cluster, jobs, options.looksAtFiles);
@@ -360,7 +361,8 @@ final class ClusterTrial {
                     Verdict.INCONCLUSIVE, cluster.timeline().redaction().apply(incomplete.get()));
         }
         if (e instanceof JobFileException wrongInput) {
-            throw wrongInput;
+            String reason = cluster.timeline().redaction().apply(Story.reason(e));
+            throw reason.equals(Story.reason(e)) ? wrongInput : new JobFileException(reason);
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new InconclusiveException("interrupted");

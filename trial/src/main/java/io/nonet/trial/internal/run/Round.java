@@ -158,10 +158,11 @@ final class Round {
         left.forEach((group, things) ->
                 stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why));
         cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()
-                .filter(fault -> fault.nanos() > stage.begin && fault.observation().endedEarly().orElse(false))
+                .filter(fault -> fault.nanos() > stage.begin
+                        && fault.observation().endedEarly().orElse(false))
                 .findFirst()
-                .ifPresent(fault -> jobs.all.forEach(job ->
-                        stage.notes.notShown(job, "the fault " + fault.observation().id() + " ended before Nonet healed it")));
+                .ifPresent(fault -> jobs.all.forEach(job -> stage.notes.notShown(
+                        job, "the fault " + fault.observation().id() + " ended before Nonet healed it")));
     }
 
     private List<GroupRecord> groups(

@@ -29,8 +29,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param host the name by which Envoy chooses the service
  * @param speaksHttp whether Envoy passes on requests, and not connections
  */
-record EnvoyDialer(Relay relay, Optional<SSLSocketFactory> tls, String host, boolean speaksHttp)
-        implements Dialer {
+record EnvoyDialer(Relay relay, Optional<SSLSocketFactory> tls, String host, boolean speaksHttp) implements Dialer {
     /** Envoy accepts every connection, and closes it within milliseconds if it cannot pass it on. */
     private static final int TO_CLOSE_MILLIS = 300;
 

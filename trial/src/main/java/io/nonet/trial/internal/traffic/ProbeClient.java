@@ -55,8 +55,7 @@ final class ProbeClient implements ServiceTraffic.Client {
     private volatile boolean keepsBodies = true;
     private volatile Optional<Balancer> balancer = Optional.empty();
 
-    ProbeClient(
-            Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
+    ProbeClient(Call call, Dialer dialer, Supplier<Optional<Target>> nextTarget, Duration timeout, LongSupplier nanos) {
         this.call = call;
         this.dialer = dialer;
         this.nextTarget = nextTarget;

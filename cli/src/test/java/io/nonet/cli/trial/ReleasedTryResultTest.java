@@ -1,7 +1,6 @@
-package io.nonet.cli.test;
+package io.nonet.cli.trial;
 
 import io.nonet.cli.ReleasedJson;
-import io.nonet.cli.trial.TryOutput;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFileReader;
