@@ -45,7 +45,11 @@ public final class JobCluster extends CommandOptions {
         return allowsPrivileged ? List.of("--allow-privileged") : List.of();
     }
 
-    /** @param when such as {@code with --cluster} */
+    /**
+     * Refuses these options.
+     *
+     * @param when such as {@code with --cluster}
+     */
     public void requireNoOptions(String when) {
         if (allowsPrivileged || saveTo != null) {
             throw wrong((allowsPrivileged ? "--allow-privileged" : "--save-topology") + ": has no effect " + when
