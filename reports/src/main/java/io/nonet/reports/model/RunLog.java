@@ -85,8 +85,9 @@ final class RunLog {
     void add(long nanos, Observation seen) {
         // Before the event, which may be kept because a failure is near.
         addFailures(nanos, seen);
-        // Answered requests are only counted, by RequestStats.
-        if (!(seen instanceof Request request && request.outcome() == Outcome.OK)) {
+        // Answered requests are only counted, by RequestStats. The results of a round say what it shows.
+        if (!(seen instanceof Request request && request.outcome() == Outcome.OK)
+                && !(seen instanceof Observation.RoundRecorded)) {
             add(entry(nanos, seen));
         }
     }
