@@ -84,7 +84,7 @@ class TrialScopeIT {
 
     @Test
     void everyTaskOfAGroupIsKilled(Cluster cluster) {
-        TestingShop web = job("web", 2).inGroup("reschedule {\nattempts = 0\nunlimited = false\n}");
+        TestingShop web = job("web", 2).inGroup("reschedule {\ndelay = \"5s\"\n}");
         List.of("a", "b", "c").forEach(name -> web.inGroup(sleeper(name, "true", "")));
         JobFile file = web.file();
         String last = sleeper("z", "mkdir local/lock", "restart {\nattempts = 1\ndelay = \"1s\"\n}");
@@ -94,7 +94,7 @@ class TrialScopeIT {
                 .run(cluster);
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
-        assertThat(result.findings("task-ended")).singleElement().matches(cause -> cause.text()
+        assertThat(result.findings("cannot-restart")).singleElement().matches(cause -> cause.text()
                 .contains("task z "));
     }
 

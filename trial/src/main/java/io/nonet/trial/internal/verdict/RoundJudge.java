@@ -292,6 +292,18 @@ public final class RoundJudge {
                         "outage", group + " was down for " + Phrases.seconds(down) + limits.tooLong(), down));
             }
         }
+        // A replacement may heal it, but not before all tasks of the instance have been stopped and have lost their
+        // files.
+        new TaskEvents(group, seen.before(), seen.seen())
+                .firstUnableToRestart()
+                .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty())
+                .ifPresent(
+                        one -> findings.add(
+                                Findings.failure(
+                                        "cannot-restart",
+                                        "After SIGKILL, " + one.subject()
+                                                + " did not start again, so Nomad had to replace the whole instance."
+                                                + " Let it start beside what it has left behind, such as a lock or the file with its process id.")));
         if (seen.wasSpared()) {
             findings.add(
                     Findings.note("not-hit", "This shows little about " + group + ": none of its instances was hit."));

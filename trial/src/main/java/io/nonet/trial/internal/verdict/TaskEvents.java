@@ -68,7 +68,11 @@ public final class TaskEvents {
     private static boolean asksToEnd(Event event) {
         return Set.of("Killing", "Restart Signaled", "Leader Task Dead", "Sibling Task Failed", "Main Tasks Dead")
                         .contains(event.type())
-                || (event.type().equals("Signaling") && event.details().containsValue("SIGKILL"));
+                || isKill(event);
+    }
+
+    private static boolean isKill(Event event) {
+        return event.type().equals("Signaling") && event.details().containsValue("SIGKILL");
     }
 
     /** The restarts whose message has these words. */
@@ -85,6 +89,20 @@ public final class TaskEvents {
                 .filter(one -> CANNOT_START.contains(one.event().type())
                         || one.event().displayMessage().startsWith("Template failed")
                         || (one.isExit() && !one.wasAsked() && !isDone(one)))
+                .findFirst();
+    }
+
+    /** The first task that Nonet has killed, and that then ended by itself until Nomad gave up restarting it. */
+    Optional<Happened> firstUnableToRestart() {
+        return events.stream()
+                .filter(one -> one.event().type().equals("Not Restarting"))
+                .filter(last -> events.stream()
+                        .filter(one ->
+                                one.allocation().id().equals(last.allocation().id())
+                                        && one.task().equals(last.task()))
+                        .dropWhile(one -> !isKill(one.event()))
+                        .anyMatch(
+                                one -> CANNOT_START.contains(one.event().type()) || (one.isExit() && !one.wasAsked())))
                 .findFirst();
     }
 
