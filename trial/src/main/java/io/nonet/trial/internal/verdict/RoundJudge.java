@@ -233,8 +233,9 @@ public final class RoundJudge {
             findings.addAll(found);
             return;
         }
-        found.addAll(some.requests()
-                .judge(impact.kind(), round.instances(probe), limits, request -> isExcused(groups, request)));
+        List<Span> accepted = acceptedOutages(groups);
+        found.addAll(some.requests().judge(impact.kind(), round.instances(probe), limits, request -> accepted.stream()
+                .anyMatch(down -> explains(down, request))));
         // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
         // outage.
         round.unready(some)
@@ -250,15 +251,18 @@ public final class RoundJudge {
         }
     }
 
-    /** Whether the user accepts outages, and a single instance that these groups need was down at the time of a request. */
-    private boolean isExcused(List<Group> groups, Answered request) {
-        return limits.maxOutage().isPresent()
-                && round.groups().stream()
-                        .filter(needed -> isSingle(needed.group()) && needs(groups, needed.group()))
-                        .flatMap(needed -> needed.down().stream())
-                        .anyMatch(down -> request.startNanos()
-                                        > down.first() - limits.oneLostRequest().toNanos()
-                                && request.startNanos() < down.last() + TO_FOLLOW.toNanos());
+    /** When single instances were down that these groups need, if the user accepts outages. */
+    private List<Span> acceptedOutages(List<Group> groups) {
+        return round.groups().stream()
+                .filter(needed ->
+                        limits.maxOutage().isPresent() && isSingle(needed.group()) && needs(groups, needed.group()))
+                .flatMap(needed -> needed.down().stream())
+                .toList();
+    }
+
+    private boolean explains(Span down, Answered request) {
+        return request.startNanos() > down.first() - limits.oneLostRequest().toNanos()
+                && request.startNanos() < down.last() + TO_FOLLOW.toNanos();
     }
 
     /** Whether one of these groups looks up another, itself or through any number of others. */
