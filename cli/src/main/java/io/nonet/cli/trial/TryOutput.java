@@ -55,11 +55,19 @@ final class TryOutput {
             lines.add("");
         }
         lines.add("Result: " + word(result, setting) + (result.substitutes().standIns() ? ", with stand-ins." : "."));
-        boolean isExplained = tried.stream().anyMatch(one -> !Survival.survived(one) && !one.cameBackUnchecked());
-        if ((!result.survived() && !isExplained) || setting.onlyStarts()) {
-            result.reason().lines().forEach(line -> lines.addAll(wrap(line)));
+        if (!result.survived() || setting.onlyStarts()) {
+            untold(result).forEach(line -> lines.addAll(wrap(line)));
         }
         return lines;
+    }
+
+    /** The lines of the reason that the paragraphs of the disturbances do not have. It lists those under a heading, indented. */
+    private static Stream<String> untold(TrialResult result) {
+        boolean listsThem = result.disturbances().stream()
+                .anyMatch(one -> !Survival.survived(one) && result.reason().contains("\n  - " + one.disturbance()));
+        return listsThem
+                ? result.reason().lines().skip(1).filter(line -> !line.startsWith(" "))
+                : result.reason().lines();
     }
 
     private static List<String> table(List<JobTried> tried) {

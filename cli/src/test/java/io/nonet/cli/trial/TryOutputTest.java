@@ -76,6 +76,19 @@ class TryOutputTest {
     }
 
     @Test
+    void tellsWhatTheRowsDoNotAndNothingTwice() {
+        List<JobTried> rows = List.of(tried("full-disk", Verdict.INCONCLUSIVE, 0, List.of()));
+        TrialResult early = new TrialResult(Verdict.FAILED, "Job web does not start", rows, List.of());
+        TrialResult partial = new TrialResult(
+                Verdict.INCONCLUSIVE, "Not known:\n  - full-disk: because\nNot tried: lost-client", rows, List.of());
+
+        assertThat(TryOutput.lines(early, PLAIN, Path.of("/jobs"))).contains("  Job web does not start");
+        assertThat(String.join("\n", TryOutput.lines(partial, PLAIN, Path.of("/jobs"))))
+                .contains("Not tried: lost-client")
+                .containsOnlyOnce("because");
+    }
+
+    @Test
     void jsonHasNullForUnknownResults() {
         JsonNode rows = TryOutput.json(
                         "web.nomad",
