@@ -652,7 +652,7 @@
                         <version>3.12.0</version>
                         <configuration>
                             <doclint>all,-missing</doclint>
-                            <excludePackageNames>*.internal</excludePackageNames>
+                            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
                             <failOnWarnings>true</failOnWarnings>
                             <notimestamp>true</notimestamp>
                         </configuration>
