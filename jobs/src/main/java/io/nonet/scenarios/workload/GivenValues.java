@@ -1,8 +1,12 @@
 package io.nonet.scenarios.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.observe.Redaction;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -12,6 +16,9 @@ import java.util.stream.Stream;
 
 /** Collects the values that were given for a job, to hide them. {@link SecretValues} has the rule for what stays visible. */
 final class GivenValues {
+    /** {@code DispatchPayloadSizeLimit} in {@code nomad/job_endpoint.go} of Nomad 1.6.3. */
+    private static final int LARGEST_PAYLOAD = 16 << 10;
+
     /** A job file is a record, which has no room for this. */
     private static final Map<JobFile, Known> KNOWN = new WeakHashMap<>();
 
@@ -35,6 +42,7 @@ final class GivenValues {
         file.variableFiles().forEach(path -> values.addVariableFile(ValuesFile.text(path)));
         needs.nomadVariables().values().forEach(items -> values.addValues(given(needs, items)));
         needs.vault().secrets().values().forEach(secret -> values.addPasswords(secret.values()));
+        needs.dispatch().payload().ifPresent(path -> values.addValues(payload(path)));
         JobNeeds.Registry registry = needs.registry();
         values.addValues(registry.proxy().stream().toList());
         values.addValues(registry.mirror().filter(address -> address.contains("@")).stream()
@@ -42,6 +50,17 @@ final class GivenValues {
         registry.login()
                 .ifPresent(login -> values.addPasswords(DockerLogin.read(login).passwords()));
         return values.texts();
+    }
+
+    /** Its text; none if it cannot be read, or is more than Nomad takes. The dispatch says so. */
+    private static List<String> payload(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= LARGEST_PAYLOAD
+                    ? List.of(new String(Files.readAllBytes(file), UTF_8))
+                    : List.of();
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     /** Without the placeholders that a job with stand-ins has among its needs. */

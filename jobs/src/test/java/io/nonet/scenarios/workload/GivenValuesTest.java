@@ -85,4 +85,13 @@ class GivenValuesTest {
         Registry registry = new Registry(Optional.of(address), Optional.empty(), Optional.empty());
         return GivenValues.toHide(WEB.withNeeds(JobNeeds.NONE.withRegistry(registry)));
     }
+
+    @Test
+    void hidesThePayloadOfADispatch(@TempDir Path payloads) throws IOException {
+        Path payload = Files.writeString(payloads.resolve("p.json"), "{\"token\": \"payload-4711-value\"}");
+        JobFile file = new JobFile("a.nomad", "")
+                .withNeeds(JobNeeds.NONE.withDispatch(new JobNeeds.Dispatch(Map.of(), Optional.of(payload))));
+
+        assertThat(file.withoutSecrets("got payload-4711-value")).isEqualTo("got [redacted]");
+    }
 }

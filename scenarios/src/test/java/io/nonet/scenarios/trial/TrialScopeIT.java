@@ -87,7 +87,7 @@ class TrialScopeIT {
         TestingShop web = job("web", 2).inGroup("reschedule {\ndelay = \"5s\"\n}");
         List.of("a", "b", "c").forEach(name -> web.inGroup(sleeper(name, "true", "")));
         JobFile file = web.file();
-        String last = sleeper("z", "mkdir local/lock", "restart {\nattempts = 1\ndelay = \"1s\"\n}");
+        String last = sleeper("z", "mkdir local/lock", "restart {\nattempts = 4\ndelay = \"1s\"\n}");
 
         TrialResult result = Trial.of(new JobFile(file.name(), file.hcl().replaceFirst("}\\s*}\\s*$", last + "}\n}\n")))
                 .against(KILLED_TASK)

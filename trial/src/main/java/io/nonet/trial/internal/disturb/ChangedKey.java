@@ -79,7 +79,7 @@ final class ChangedKey implements Disturber {
     }
 
     private static void changeKey(ChangedValues values, KeyValues keys, TemplateCall call) {
-        for (String key : keysOf(keys, call)) {
+        for (String key : keysOf(values, keys, call)) {
             Optional<String> stored = keys.get(key).map(KeyValue::text);
             stored.or(() -> call.fallback().get())
                     .ifPresent(old -> values.change(
@@ -97,7 +97,7 @@ final class ChangedKey implements Disturber {
     }
 
     /** The key that a call reads, or one below its path; for a computed path all that it may be. */
-    private static List<String> keysOf(KeyValues keys, TemplateCall call) {
+    private static List<String> keysOf(ChangedValues values, KeyValues keys, TemplateCall call) {
         boolean isOne = call.source() == Source.CONSUL_KEY;
         if (isOne && !call.isComputed()) {
             return List.of(call.path());
@@ -107,9 +107,17 @@ final class ChangedKey implements Disturber {
                 : new TemplateCall(
                         call.source(), call.function(), call.path() + TemplateCall.UNKNOWN, call.fallback(), List.of());
         return keys.keys(wanted.path().substring(0, wanted.path().indexOf(TemplateCall.UNKNOWN))).stream()
-                .filter(key -> !key.endsWith("/") && wanted.mayRead(key))
+                .filter(key ->
+                        !key.endsWith("/") && wanted.mayRead(key) && !(call.isComputed() && isNamed(values, call, key)))
                 .limit(call.isComputed() ? MOST_COMPUTED : 1)
                 .toList();
+    }
+
+    /** Whether a template reads a path by its name, so that a computed call probably means another. */
+    private static boolean isNamed(ChangedValues values, TemplateCall computed, String path) {
+        return values.templates.stream()
+                .flatMap(one -> one.block().callsOf(computed.source()).stream())
+                .anyMatch(call -> call.path().equals(path));
     }
 
     private static void changeVariable(ChangedValues values, LiveTemplate template, TemplateCall call) {
@@ -117,7 +125,7 @@ final class ChangedKey implements Disturber {
         List<String> paths = call.isComputed()
                 ? variables.list().stream()
                         .map(VariableStub::path)
-                        .filter(call::mayRead)
+                        .filter(path -> call.mayRead(path) && !isNamed(values, call, path))
                         .limit(MOST_COMPUTED)
                         .toList()
                 : List.of(call.path());

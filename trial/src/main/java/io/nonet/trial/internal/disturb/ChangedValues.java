@@ -27,6 +27,8 @@ final class ChangedValues {
     /** The templates that use a changed value, each with when it was rendered before. */
     private final Map<LiveTemplate, String> affected = new HashMap<>();
 
+    private final Set<String> changed = new HashSet<>();
+
     /** Aims at these groups. */
     ChangedValues(Stage stage, Predicate<Group> which) {
         this.stage = stage;
@@ -40,11 +42,15 @@ final class ChangedValues {
     }
 
     /**
-     * Changes a value slightly.
+     * Changes a value slightly, unless it was changed before.
      *
      * @param users the templates that read it
      */
     void change(String what, String old, List<LiveTemplate> users, Consumer<String> write) {
+        // A second change could undo the first.
+        if (!changed.add(what)) {
+            return;
+        }
         Timeline timeline = stage.cluster.timeline();
         String value = other(old);
         if (!timeline.redaction().apply(old).equals(old)) {
@@ -108,10 +114,10 @@ final class ChangedValues {
                         .matches("Restart Signaled|Waiting for shutdown delay"))));
         stage.faults.hold();
         groups.stream()
-                .map(stage.jobs::of)
-                .filter(job -> reached.stream().noneMatch(one -> one.job().equals(job)))
-                .forEach(job ->
-                        stage.notes.notShown(job, "no template of a running task was seen to render a changed value"));
+                .filter(group -> reached.stream().noneMatch(one -> one.group().equals(group)))
+                .forEach(group -> stage.notes.notShown(
+                        stage.jobs.of(group),
+                        "no template of a running task of " + group + " was seen to render a changed value"));
         reached.stream()
                 .filter(one -> !one.block().tellsItsTask())
                 .forEach(one -> stage.notes.found(

@@ -80,7 +80,7 @@ public final class JobWatch implements AutoCloseable {
         all.stream()
                 .map(AllocationHealth::allocation)
                 .filter(allocation -> !endedBefore.contains(allocation.id()))
-                .forEach(allocation -> known.put(allocation.id(), allocation));
+                .forEach(allocation -> known.merge(allocation.id(), allocation, EventHistory::merge));
         Function<Group, Stream<AllocationHealth>> healthy =
                 group -> all.stream().filter(one -> one.isHealthy() && group.has(one.allocation()));
         ToLongFunction<Group> whole = group -> healthy.apply(group)
@@ -144,7 +144,7 @@ public final class JobWatch implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** The allocations of a group that have run since the watch began, as they were last seen. */
+    /** The allocations of a group that have run since the watch began, as they were last seen, but with all their events. */
     public List<Allocation> allocations(Group group) {
         return known.values().stream()
                 .filter(group::has)

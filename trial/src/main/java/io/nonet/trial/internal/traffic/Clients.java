@@ -143,7 +143,7 @@ public final class Clients implements AutoCloseable {
         }
         why.forEach(words -> new Story(cluster.timeline()).warn(words + " Nonet asks that service directly."));
         probes.stream()
-                .filter(probe -> !routed.containsKey(probe) && Edge.hasRoute(balancer, probe))
+                .filter(probe -> !routed.containsKey(probe) && Edge.isTagged(balancer, probe))
                 .forEach(probe -> pastTheBalancer.add(probe.service()));
         return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
     }

@@ -99,8 +99,13 @@ public final class Edge implements AutoCloseable {
         }
     }
 
-    static boolean hasRoute(Balancer balancer, ServiceProbe probe) {
+    private static boolean hasRoute(Balancer balancer, ServiceProbe probe) {
         return route(balancer, probe, ownTags(probe)).isPresent();
+    }
+
+    /** Whether a service's tags ask the balancer for a route, which it may not be able to give. */
+    static boolean isTagged(Balancer balancer, ServiceProbe probe) {
+        return EdgeRoute.of(balancer, probe.service(), ownTags(probe), "").isPresent();
     }
 
     /** As the job file has them. */

@@ -265,6 +265,14 @@ public final class RoundJudge {
                 && request.startNanos() < down.last() + TO_FOLLOW.toNanos();
     }
 
+    /** Whether another group that it needs had no healthy instance at some time, which may have kept its tasks from starting. */
+    private boolean lackedAService(Group group) {
+        return round.groups().stream()
+                .anyMatch(other -> other.down().isPresent()
+                        && !other.group().equals(group)
+                        && needs(List.of(group), other.group()));
+    }
+
     /** Whether one of these groups looks up another, itself or through any number of others. */
     private boolean needs(List<Group> groups, Group needed) {
         List<Group> all = round.groups().stream().map(GroupRecord::group).toList();
@@ -300,7 +308,7 @@ public final class RoundJudge {
         // files.
         new TaskEvents(group, seen.before(), seen.seen())
                 .firstUnableToRestart()
-                .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty())
+                .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty() && !lackedAService(group))
                 .ifPresent(
                         one -> findings.add(
                                 Findings.failure(

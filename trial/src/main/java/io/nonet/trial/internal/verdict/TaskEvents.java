@@ -92,18 +92,28 @@ public final class TaskEvents {
                 .findFirst();
     }
 
-    /** The first task that Nonet has killed, and that then ended by itself until Nomad gave up restarting it. */
+    /**
+     * The first task that Nonet has killed, and that then ended by itself until Nomad gave up restarting it. What follows the kill of the
+     * group's next task may be due to that.
+     */
     Optional<Happened> firstUnableToRestart() {
-        return events.stream()
-                .filter(one -> one.event().type().equals("Not Restarting"))
-                .filter(last -> events.stream()
-                        .filter(one ->
-                                one.allocation().id().equals(last.allocation().id())
-                                        && one.task().equals(last.task()))
-                        .dropWhile(one -> !isKill(one.event()))
-                        .anyMatch(
-                                one -> CANNOT_START.contains(one.event().type()) || (one.isExit() && !one.wasAsked())))
-                .findFirst();
+        Optional<Happened> killed = Optional.empty();
+        boolean hasEndedAgain = false;
+        for (Happened one : events) {
+            if (isKill(one.event())) {
+                killed = Optional.of(one);
+                hasEndedAgain = false;
+            } else if (killed.filter(kill ->
+                            kill.allocation().id().equals(one.allocation().id())
+                                    && kill.task().equals(one.task()))
+                    .isPresent()) {
+                if (hasEndedAgain && one.event().type().equals("Not Restarting")) {
+                    return Optional.of(one);
+                }
+                hasEndedAgain |= CANNOT_START.contains(one.event().type()) || (one.isExit() && !one.wasAsked());
+            }
+        }
+        return Optional.empty();
     }
 
     /** The first task that Nomad did not restart. */
