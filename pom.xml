@@ -552,8 +552,9 @@
                                 <dependency>com.tngtech.archunit:archunit-junit5</dependency>
                                 <!-- Only a step of the build runs it. -->
                                 <dependency>io.nonet:nonet-reports</dependency>
-                                <!-- The fake agents in the test-jar of nonet-jobs need it, which brings no dependencies. -->
+                                <!-- The fake agents in the test-jar of nonet-jobs need these, and it brings no dependencies. -->
                                 <dependency>io.nonet:nonet-harness-core:test-jar</dependency>
+                                <dependency>com.squareup.okhttp3:okhttp-tls</dependency>
                                 <!-- slf4j finds it while tests run. -->
                                 <dependency>ch.qos.logback:logback-classic</dependency>
                             </ignoredUnusedDeclaredDependencies>
