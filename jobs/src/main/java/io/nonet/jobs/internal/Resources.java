@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Reads the scripts in Nonet's jars. */
+/** Reads the scripts and other texts in Nonet's jars. */
 public final class Resources {
     private Resources() {}
 
-    /** The text of a file in the package of a class. */
+    /** The text of a file in the package of a class, or at a path that begins with a slash. */
     public static String text(Class<?> beside, String name) {
         try (InputStream file = beside.getResourceAsStream(name)) {
             return new String(requireNonNull(file, name).readAllBytes(), UTF_8);

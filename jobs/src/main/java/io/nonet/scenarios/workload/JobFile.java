@@ -1,6 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -13,6 +12,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.Resources;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
@@ -20,7 +20,6 @@ import io.nonet.topology.file.TextDecoder;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -71,11 +70,7 @@ public record JobFile(
     /** One of the job files in this artifact by its name, such as {@code web} for {@code jobs/web.nomad}. */
     public static JobFile shipped(String job) {
         String name = "jobs/" + job + ".nomad";
-        try (var file = JobFile.class.getResourceAsStream("/" + name)) {
-            return new JobFile(name, new String(requireNonNull(file, name).readAllBytes(), UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the shipped job file " + name, e);
-        }
+        return new JobFile(name, Resources.text(JobFile.class, "/" + name));
     }
 
     /**

@@ -2,8 +2,6 @@ package io.nonet.scenarios.publishing;
 
 import static io.nonet.scenarios.workload.Polling.SOON;
 import static io.nonet.scenarios.workload.Polling.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,11 +10,11 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.SideContainer;
+import io.nonet.jobs.internal.Resources;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.scenarios.publishing.LoadBalancer.LoadBalancerType;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
@@ -103,7 +101,9 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
         values.put("gossip-key", gossipKey(cluster.machines().get(0)));
         List<MachineFile> files = new ArrayList<>();
         for (String file : type.files()) {
-            files.add(ownerOnly(file, fillIn(resource("/publishing/" + type.label() + "/" + file), values)));
+            files.add(ownerOnly(
+                    file,
+                    fillIn(Resources.text(LoadBalancer.class, "/publishing/" + type.label() + "/" + file), values)));
         }
         Access access = cluster.directory().read();
         files.add(ownerOnly("ca.pem", access.caCertificatePem()));
@@ -132,14 +132,6 @@ record LoadBalancer(Cluster cluster, LoadBalancerType type, SideContainer contai
             // The cause is left out, as its message contains parts of the secret configuration.
             throw new IllegalStateException("Cannot find the gossip key in Consul's configuration on "
                     + member.node().name());
-        }
-    }
-
-    private static String resource(String name) {
-        try (var file = LoadBalancer.class.getResourceAsStream(name)) {
-            return new String(requireNonNull(file, name).readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the shipped file " + name, e);
         }
     }
 

@@ -1,14 +1,12 @@
 package io.nonet.jobs.internal.standin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.Resources;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -17,9 +15,6 @@ import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.config.MachineFile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -80,7 +75,7 @@ public final class StandIns {
     public static void install(Cluster cluster) {
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
             Machine machine = cluster.machine(client);
-            machine.write(List.of(new MachineFile(PROGRAM, script(), 0755)));
+            machine.write(List.of(new MachineFile(PROGRAM, Resources.text(StandIns.class, "stand-in"), 0755)));
             // Nobody trusts this certificate, so its key is no secret.
             machine.run(
                     Duration.ofSeconds(30),
@@ -104,14 +99,6 @@ public final class StandIns {
                 "/bin/bash",
                 "/usr/bin/setpriv",
                 "/usr/sbin/nginx");
-    }
-
-    private static String script() {
-        try (InputStream script = StandIns.class.getResourceAsStream("stand-in")) {
-            return new String(requireNonNull(script).readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the script stand-in", e);
-        }
     }
 
     /** Gives a group networks, a disk and drivers that stand-ins can have. Returns the changes, in words. */

@@ -10,8 +10,8 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Reach;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -69,15 +69,9 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
 
     /** The caller, and then all groups that were seen to call it, themselves or through others. */
     public List<Group> withTheirCallers(List<Dependency> all) {
-        List<Group> found = new ArrayList<>(List.of(caller));
-        for (int next = 0; next < found.size(); next++) {
-            for (Dependency other : all) {
-                if (other.wasSeen && found.get(next).provides(other.service) && !found.contains(other.caller)) {
-                    found.add(other.caller);
-                }
-            }
-        }
-        return found;
+        List<Dependency> seen = all.stream().filter(Dependency::wasSeen).toList();
+        return Reach.from(caller, seen.stream().map(Dependency::caller).toList(), (called, other) -> seen.stream()
+                .anyMatch(one -> one.caller.equals(other) && called.provides(one.service)));
     }
 
     /** A finding about it, from which the report draws its graph. */

@@ -4,7 +4,6 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
@@ -18,8 +17,9 @@ import java.util.Set;
  * What one group had to do with its job's verdict, and what to change in it.
  *
  * @param hasSuffered whether one of the group's services failed
+ * @param checkFailed whether the user's check counts as failed in this round
  */
-record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered) {
+record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered, boolean checkFailed) {
     Causes causes() {
         Group group = seen.group();
         Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
@@ -36,7 +36,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         boolean wasStopped = round.impact().stopsInstances();
         DataLoss loss = DataLoss.of(seen.disks());
         causes.lostData(loss, wasStopped);
-        boolean onlyTheCheckFailed = checkFailed()
+        boolean onlyTheCheckFailed = checkFailed
                 && !hasSuffered
                 && causes.findings.isEmpty()
                 && loss.data().isEmpty();
@@ -88,15 +88,11 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                         .noneMatch(some -> some.probe().isChosen()
                                 && !some.probe().call().method().matches("GET|HEAD"))
                 && !seen.disks().wroteData()
-                && !checkFailed()
+                && !checkFailed
                 && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());
     }
 
     private List<Traffic> traffic() {
         return round.trafficOf(seen.group());
-    }
-
-    private boolean checkFailed() {
-        return Findings.anyFailure(CheckJudge.findings(round));
     }
 }

@@ -99,7 +99,8 @@ public final class RoundJudge {
         job.leftovers().forEach(words -> findings.add(Findings.failure("left-over", words)));
         boolean hasFailed = Findings.anyFailure(findings);
         for (GroupRecord seen : job.groups()) {
-            Diagnosis diagnosis = new Diagnosis(round, job, seen, suffered.contains(seen.group()));
+            Diagnosis diagnosis =
+                    new Diagnosis(round, job, seen, suffered.contains(seen.group()), Findings.anyFailure(ofCheck));
             if (hasFailed) {
                 Causes causes = diagnosis.causes();
                 findings.addAll(causes.findings);
