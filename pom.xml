@@ -59,6 +59,7 @@
              time. .mvn/jvm.config turns it off for Maven, too, which then compiles with half of the processor time. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
+        <amqp-client.version>5.38.0</amqp-client.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.3.0</awaitility.version>
         <archunit.version>1.5.0</archunit.version>
@@ -69,17 +70,20 @@
         <error-prone.version>2.42.0</error-prone.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jackson.version>2.22.4</jackson.version>
+        <jedis.version>7.5.3</jedis.version>
         <json-schema-validator.version>2.0.8</json-schema-validator.version>
         <jspecify.version>1.0.0</jspecify.version>
         <jte.version>3.2.3</jte.version>
         <junit.version>5.14.4</junit.version>
         <logback.version>1.6.6</logback.version>
+        <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
         <nullaway.version>0.13.0</nullaway.version>
         <re2j.version>1.8</re2j.version>
         <rgxgen.version>3.1</rgxgen.version>
         <okhttp.version>5.5.1</okhttp.version>
         <open-test-reporting.version>0.2.3</open-test-reporting.version>
         <picocli.version>4.7.7</picocli.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <selenium.version>4.49.0</selenium.version>
         <slf4j.version>2.0.20</slf4j.version>
         <sshd.version>2.20.0</sshd.version>
@@ -327,6 +331,55 @@
                 <groupId>com.github.curious-odd-man</groupId>
                 <artifactId>rgxgen</artifactId>
                 <version>${rgxgen.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
+                <!-- Only annotations. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.checkerframework</groupId>
+                        <artifactId>checker-qual</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>org.mariadb.jdbc</groupId>
+                <artifactId>mariadb-java-client</artifactId>
+                <version>${mariadb-java-client.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>redis.clients</groupId>
+                <artifactId>jedis</artifactId>
+                <version>${jedis.version}</version>
+                <!-- For JSON values and logins by token, which Nonet does not use. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>com.google.code.gson</groupId>
+                        <artifactId>gson</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>org.json</groupId>
+                        <artifactId>json</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>redis.clients.authentication</groupId>
+                        <artifactId>redis-authx-core</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>com.rabbitmq</groupId>
+                <artifactId>amqp-client</artifactId>
+                <version>${amqp-client.version}</version>
+                <!-- Nonet uses its blocking sockets. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>io.netty</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

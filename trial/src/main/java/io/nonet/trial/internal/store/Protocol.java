@@ -1,0 +1,54 @@
+package io.nonet.trial.internal.store;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The language of one kind of server. {@link Ledger} lists them all.
+ *
+ * <p>Calls throw what their client throws, and {@link #explain} puts that into Nonet's words. They need no time limits and need not
+ * close what they open, since {@link Wire} does both.
+ */
+interface Protocol {
+    /** Such as {@code PostgreSQL}. */
+    String name();
+
+    boolean isServedBy(RunningTask task);
+
+    /** The logins to try, the likeliest first; at least one. */
+    List<Login> logins(RunningTask task);
+
+    /** Connects and logs in. Sends no password before the server has answered in this protocol. */
+    Session logIn(Wire wire, Login login, Records records) throws Exception;
+
+    /** What an exception of its client means; empty if the server said nothing. */
+    Optional<Failure> explain(Exception thrown);
+
+    /**
+     * Where the records go.
+     *
+     * @param name of the table, key or queue: letters, digits and underscores
+     * @param instances the number of the job's servers
+     */
+    record Records(String name, int instances) {}
+
+    /** A connection that is logged in. For one thread at a time. */
+    interface Session {
+        /** Returns once the server has acknowledged the record. Creates the table or queue if it is missing. */
+        void write(long number) throws Exception;
+
+        /** All records, which stay where they are; none if the table or queue is missing. */
+        Set<Long> read() throws Exception;
+
+        default Optional<Ledger.Weakness> weakness() throws Exception {
+            return Optional.empty();
+        }
+
+        default boolean looksLikeACache() throws Exception {
+            return false;
+        }
+
+        void logOut() throws Exception;
+    }
+}

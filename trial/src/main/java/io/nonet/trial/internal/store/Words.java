@@ -1,0 +1,123 @@
+package io.nonet.trial.internal.store;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds values in command lines and in files of settings. Each method accepts any text, and skips what it does not understand. */
+final class Words {
+    private static final Pattern INTERPOLATION = Pattern.compile("\\$\\{([\\w.-]+)}");
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("\\s*(?:export\\s+)?([\\w.]+)\\s*=\\s*(.*)", Pattern.DOTALL);
+    private static final Pattern EXPANSION = Pattern.compile(
+            "\\$(?:(?<plain>\\w+)|\\{(?<braced>\\w+)(?::?(?:-(?<otherwise>[^}]*)|\\?[^}]*))?}|\\((?:cat\\s|<)(?<file>[^()]*)\\))");
+
+    private Words() {}
+
+    /** Replaces each {@code ${NAME}} that is known, as Nomad does. */
+    static String interpolated(String text, Map<String, String> variables) {
+        return INTERPOLATION
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(variables.getOrDefault(found.group(1), found.group())));
+    }
+
+    /** The lines {@code name = value} of a template for variables, or of {@code rabbitmq.conf}. The last of a name wins. */
+    static Map<String, String> variables(String text) {
+        Map<String, String> variables = new HashMap<>();
+        text.lines().map(ASSIGNMENT::matcher).filter(Matcher::matches).forEach(line -> {
+            String value = line.group(2);
+            boolean isQuoted = value.startsWith("\"") || value.startsWith("'");
+            variables.put(
+                    line.group(1),
+                    isQuoted
+                            ? ofSetting(value).get(0)
+                            : value.replaceFirst("\\s#.*", "").strip());
+        });
+        return variables;
+    }
+
+    /** The words of a line of {@code redis.conf}. A word may be in quotes; in double ones, a backslash escapes. */
+    static List<String> ofSetting(String line) {
+        List<String> words = new ArrayList<>();
+        int at = 0;
+        while (at < line.length()) {
+            char first = line.charAt(at++);
+            if (Character.isWhitespace(first)) {
+                continue;
+            }
+            boolean isQuoted = first == '"' || first == '\'';
+            StringBuilder word = new StringBuilder(isQuoted ? "" : String.valueOf(first));
+            while (at < line.length()) {
+                char next = line.charAt(at++);
+                if (isQuoted ? next == first : Character.isWhitespace(next)) {
+                    break;
+                }
+                word.append(first == '"' && next == '\\' && at < line.length() ? line.charAt(at++) : next);
+            }
+            words.add(word.toString());
+        }
+        return words;
+    }
+
+    /** The words of a shell script, with a task's variables and {@code $(cat FILE)} filled in. It runs nothing. */
+    static List<String> ofShell(String script, RunningTask task) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        Matcher expansion = EXPANSION.matcher(script);
+        boolean isInWord = false;
+        char quote = ' ';
+        int at = 0;
+        while (at < script.length()) {
+            char next = script.charAt(at++);
+            if (quote == ' ' && (Character.isWhitespace(next) || ";&|".indexOf(next) >= 0)) {
+                if (isInWord) {
+                    words.add(word.toString());
+                }
+                word.setLength(0);
+                isInWord = false;
+                continue;
+            }
+            if (quote == ' ' && next == '#' && !isInWord) {
+                int end = script.indexOf('\n', at);
+                at = end < 0 ? script.length() : end;
+                continue;
+            }
+            if (quote != '\'' && script.startsWith("\\\n", at - 1)) {
+                at++;
+                continue;
+            }
+            isInWord = true;
+            if (quote == ' ' ? next == '"' || next == '\'' : next == quote) {
+                quote = quote == ' ' ? next : ' ';
+            } else if (quote == '\'') {
+                word.append(next);
+            } else if (next == '\\'
+                    && at < script.length()
+                    && (quote == ' ' || "\"\\$`".indexOf(script.charAt(at)) >= 0)) {
+                word.append(script.charAt(at++));
+            } else if (next == '$' && expansion.region(at - 1, script.length()).lookingAt()) {
+                word.append(expanded(expansion, task));
+                at = expansion.end();
+            } else {
+                word.append(next);
+            }
+        }
+        if (isInWord) {
+            words.add(word.toString());
+        }
+        return words;
+    }
+
+    private static String expanded(Matcher expansion, RunningTask task) {
+        String file = expansion.group("file");
+        if (file != null) {
+            return ofShell(file, task).stream().findFirst().flatMap(task::value).orElse("");
+        }
+        return task.variable(Objects.requireNonNullElse(expansion.group("plain"), expansion.group("braced")))
+                .orElse(Objects.requireNonNullElse(expansion.group("otherwise"), ""));
+    }
+}
