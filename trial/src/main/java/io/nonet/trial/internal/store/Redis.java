@@ -74,7 +74,7 @@ final class Redis implements Protocol {
                     Words.ofSetting(option.group(1)).stream().limit(1).forEach(password -> add("", password));
                 } else if (FILE.matcher(word).matches()) {
                     inFile(word, depth + 1);
-                } else if (word.contains("-server") && word.contains(" ")) {
+                } else if (word.contains(" ") && (word.contains("-server") || word.contains("--requirepass"))) {
                     inArguments(Words.ofShell(word, task), depth + 1);
                 }
             }
