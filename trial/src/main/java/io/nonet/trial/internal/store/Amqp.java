@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** RabbitMQ and LavinMQ: persistent messages in a durable queue, each confirmed. */
@@ -33,6 +34,8 @@ final class Amqp implements Protocol {
     private static final int PREFETCH = 10_000;
     /** So that the broker soon takes its messages back from a reader that was cut off. */
     private static final int HEARTBEAT_SECONDS = 10;
+    /** Counts the starts and ends of queues' declarations, which take turns. So it is odd during one. */
+    private static final AtomicLong DECLARATIONS = new AtomicLong();
 
     @Override
     public String name() {
@@ -97,6 +100,19 @@ final class Amqp implements Protocol {
         return new Messages(wire, connection, connection.createChannel(), records);
     }
 
+    /** What became of a message. */
+    private enum Answer {
+        TAKEN,
+        NO_QUEUE,
+        REJECTED;
+
+        void requireTaken() throws Failure {
+            if (this != TAKEN) {
+                throw this == NO_QUEUE ? queueIsDown() : Failure.unavailable("the server did not take the message");
+            }
+        }
+    }
+
     private static final class Messages implements Session {
         private final Wire wire;
         private final Connection connection;
@@ -116,29 +132,42 @@ final class Amqp implements Protocol {
 
         @Override
         public void write(long number) throws IOException, InterruptedException {
-            if (publish(Long.toString(number))) {
-                return;
+            long before = DECLARATIONS.get();
+            Answer answer = publish(Long.toString(number));
+            // A quorum queue rejects messages while another writer creates it. That is Nonet's doing, not the job's.
+            boolean metDeclaration = before % 2 == 1 || DECLARATIONS.get() != before;
+            if (answer == Answer.NO_QUEUE || (answer == Answer.REJECTED && metDeclaration)) {
+                declare();
+                answer = publish(Long.toString(number));
             }
+            answer.requireTaken();
+        }
+
+        private void declare() throws IOException {
             // Each read counts as a delivery, and RabbitMQ 4 drops a message of a quorum queue after 20.
             Map<String, Object> arguments = records.instances() > 1
                     ? Map.of("x-queue-type", "quorum", "x-delivery-limit", Integer.MAX_VALUE)
                     : Map.of("x-queue-type", "classic");
-            channel.queueDeclare(records.name(), true, false, false, arguments);
-            if (!publish(Long.toString(number))) {
-                throw queueIsDown();
+            synchronized (DECLARATIONS) {
+                DECLARATIONS.incrementAndGet();
+                try {
+                    channel.queueDeclare(records.name(), true, false, false, arguments);
+                } finally {
+                    DECLARATIONS.incrementAndGet();
+                }
             }
         }
 
-        /** Whether a queue took it. A broker also confirms a message that reaches none, but returns it first. */
-        private boolean publish(String text) throws IOException, InterruptedException {
+        /** A broker also confirms a message that reaches no queue, but returns it first. */
+        private Answer publish(String text) throws IOException, InterruptedException {
             wasReturned.set(false);
             AMQP.BasicProperties persistent =
                     new AMQP.BasicProperties.Builder().deliveryMode(PERSISTENT).build();
             channel.basicPublish("", records.name(), true, persistent, text.getBytes(StandardCharsets.UTF_8));
             if (!channel.waitForConfirms()) {
-                throw Failure.unavailable("the server did not take the message");
+                return Answer.REJECTED;
             }
-            return !wasReturned.get();
+            return wasReturned.get() ? Answer.NO_QUEUE : Answer.TAKEN;
         }
 
         /**
@@ -157,9 +186,7 @@ final class Amqp implements Protocol {
                 throw e;
             }
             String mark = "end " + UUID.randomUUID();
-            if (!publish(mark)) {
-                throw queueIsDown();
-            }
+            publish(mark).requireTaken();
             BlockingQueue<Optional<Delivery>> deliveries = new LinkedBlockingQueue<>();
             Set<Long> numbers = new HashSet<>();
             channel.basicQos(PREFETCH);

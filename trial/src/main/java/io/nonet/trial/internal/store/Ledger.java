@@ -75,7 +75,7 @@ public final class Ledger {
         void close();
     }
 
-    /** @param lost how many of the acknowledged writes are missing */
+    /** The writes that were acknowledged, and how many of these are missing. */
     public record Count(int acknowledged, int lost) {}
 
     /**
