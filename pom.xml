@@ -344,6 +344,12 @@
                     </exclusion>
                 </exclusions>
             </dependency>
+            <!-- Only for the compiler, which looks for the annotations on that driver's types. -->
+            <dependency>
+                <groupId>org.checkerframework</groupId>
+                <artifactId>checker-qual</artifactId>
+                <version>3.55.1</version>
+            </dependency>
             <dependency>
                 <groupId>org.mariadb.jdbc</groupId>
                 <artifactId>mariadb-java-client</artifactId>
@@ -601,6 +607,7 @@
                                 <!-- These have only annotations, which the analysis does not find in the byte code. -->
                                 <dependency>org.jspecify:jspecify</dependency>
                                 <dependency>org.immutables:value-annotations</dependency>
+                                <dependency>org.checkerframework:checker-qual</dependency>
                                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                                 <dependency>com.tngtech.archunit:archunit-junit5</dependency>
                                 <!-- Only a step of the build runs it. -->
