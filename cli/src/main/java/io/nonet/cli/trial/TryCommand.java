@@ -94,7 +94,8 @@ public final class TryCommand extends CliCommand {
     @Option(
             names = "--request-timeout",
             paramLabel = "TIME",
-            description = "How long a client waits for an answer. Default: 3s.")
+            description =
+                    "How long a client waits for an answer. Default: 3s, and for a slow service as long as it needs.")
     private @Nullable Duration requestTimeout;
 
     @Option(
@@ -118,6 +119,17 @@ public final class TryCommand extends CliCommand {
             description = "How long a service or a single instance may be down, such as 60s. Default: 5s after a"
                     + " crash, else not at all.")
     private @Nullable Duration maxOutage;
+
+    @Option(
+            names = "--cache",
+            paramLabel = "SERVICE|PATH",
+            description = "A service, or a path in a task, whose data may be lost. Repeatable.")
+    private List<String> caches = new ArrayList<>();
+
+    @Option(
+            names = "--no-writes",
+            description = "Write no numbered records to the jobs' PostgreSQL, MySQL, Redis or AMQP servers.")
+    private boolean noWrites;
 
     @Option(
             names = "--through",
@@ -245,6 +257,8 @@ public final class TryCommand extends CliCommand {
                 .map(Path::toString)
                 .collect(Collectors.toSet());
         trial.selection = selection;
+        caches.forEach(trial::cache);
+        trial.writes = !noWrites;
         requests.forEach(text -> trial.requests.add(request(text)));
         trial.through = Optional.ofNullable(through);
         trial.service = Optional.ofNullable(service);

@@ -109,6 +109,7 @@ final class TryOutput {
         for (JobTried one : tried) {
             List<String> paragraph = new ArrayList<>();
             paragraph.add((severalJobs ? "job " + Survival.job(one) + ", " : "") + Survival.result(one) + ":");
+            Survival.lead(one).forEach(line -> paragraph.addAll(wrap(line)));
             if (!Survival.survived(one) && !one.cameBackUnchecked()) {
                 one.reason().lines().forEach(line -> paragraph.addAll(wrap(line)));
             }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,8 @@ public final class Survival {
 
     private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
+
+    private static final List<String> LEADING = List.of("downtime", "writes");
 
     private Survival() {}
 
@@ -38,12 +41,12 @@ public final class Survival {
         return switch (tried.verdict()) {
             case PASSED -> "yes";
             case FAILED -> "no";
-            default -> tried.cameBackUnchecked() ? "not checked" : wasSkipped(tried) ? "skipped" : "not shown";
+            default -> tried.cameBackUnchecked() ? "not checked" : has(tried, "skipped") ? "skipped" : "not shown";
         };
     }
 
-    private static boolean wasSkipped(JobTried tried) {
-        return tried.findings().stream().anyMatch(finding -> finding.id().equals("skipped"));
+    private static boolean has(JobTried tried, String id) {
+        return tried.findings().stream().anyMatch(finding -> finding.id().equals(id));
     }
 
     /** {@code survived}, {@code not survived}, {@code came back, not checked}, {@code inconclusive} or {@code unsupported}. */
@@ -85,7 +88,7 @@ public final class Survival {
                 .toList();
     }
 
-    /** One result for all jobs in a disturbance. It has the worst verdict; a job that was not checked counts only if no other was. */
+    /** One result for all jobs in a disturbance. It has the worst verdict; a service that was not checked counts only if no other was. */
     public static JobTried together(List<JobTried> jobs) {
         if (jobs.size() == 1) {
             return jobs.get(0);
@@ -93,7 +96,7 @@ public final class Survival {
         JobTried worst = Collections.min(
                 jobs,
                 Comparator.comparing((JobTried one) -> one.verdict() != Verdict.FAILED)
-                        .thenComparing(JobTried::cameBackUnchecked)
+                        .thenComparing(one -> one.cameBackUnchecked() && !has(one, "work-not-checked"))
                         .thenComparing(Survival::survived));
         List<JobTried> alike =
                 jobs.stream().filter(one -> word(one).equals(word(worst))).toList();
@@ -130,19 +133,28 @@ public final class Survival {
                         all(jobs, Details::singles))));
     }
 
-    /** How the single instances fared, and the notes that the reason does not have. */
-    public static List<String> remarks(JobTried tried) {
+    /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */
+    public static List<String> lead(JobTried tried) {
         return Stream.concat(
                         all(List.of(tried), Details::singles).stream()
                                 .filter(single -> !single.downFor().isZero()
                                         || !single.cameBack()
                                         || single.withData().isPresent())
                                 .map(Survival::sentence),
-                        tried.findings().stream()
-                                .filter(finding -> finding.kind().equals(Finding.NOTE))
-                                .map(Finding::text)
-                                .filter(text -> !tried.reason().contains(text)))
+                        LEADING.stream().flatMap(id -> notes(tried, id::equals)))
                 .toList();
+    }
+
+    /** The other notes that the reason does not have. */
+    public static List<String> remarks(JobTried tried) {
+        return notes(tried, id -> !LEADING.contains(id)).toList();
+    }
+
+    private static Stream<String> notes(JobTried tried, Predicate<String> byId) {
+        return tried.findings().stream()
+                .filter(finding -> finding.kind().equals(Finding.NOTE) && byId.test(finding.id()))
+                .map(Finding::text)
+                .filter(text -> !tried.reason().contains(text));
     }
 
     private static String sentence(Single single) {

@@ -55,6 +55,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
                         : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT));
         options.maxOutage(OUTAGE);
         options.looksAtFiles = false;
+        options.writes = false;
         options.seed = random.nextLong();
 
         TrialResult result = TrialRun.run(options, List.of(cluster));

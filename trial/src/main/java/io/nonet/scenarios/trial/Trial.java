@@ -84,7 +84,7 @@ public final class Trial {
     }
 
     /**
-     * How long a client waits for an answer; by default 3 s.
+     * How long a client waits for an answer; by default 3 s, and for a slow service as long as it needs.
      *
      * @throws JobFileException unless it is more than zero, and at most 2 min
      */
@@ -122,6 +122,22 @@ public final class Trial {
     /** Sends the requests of services with its tags through a real load balancer, as a browser would. Only for clusters on Docker. */
     public Trial through(Balancer balancer) {
         options.through = Optional.of(balancer);
+        return this;
+    }
+
+    /**
+     * Says that the data of a service, or that under a path in a task, may be lost. May be called several times.
+     *
+     * @param serviceOrPath such as {@code redis} or {@code /var/cache/app}; a path has a slash
+     */
+    public Trial cache(String serviceOrPath) {
+        options.cache(serviceOrPath);
+        return this;
+    }
+
+    /** Writes no records to the jobs' databases and brokers. They then get only what their checks ask. */
+    public Trial withoutWrites() {
+        options.writes = false;
         return this;
     }
 

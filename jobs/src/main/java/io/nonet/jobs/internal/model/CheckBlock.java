@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param port label or number; empty for its service's
  * @param isExposed whether the service's sidecar lets it through
  * @param onUpdate which results a deployment accepts: {@code require_healthy}, {@code ignore_warnings} or {@code ignore}
+ * @param interval between two runs
  * @param cycle the longest time between two results: interval plus timeout
  * @param timeToCritical how long the check may pass after its task has died
  * @param restartLimit after how many failures its {@code check_restart} restarts the task; empty without one
@@ -27,6 +28,7 @@ public record CheckBlock(
         boolean usesTls,
         boolean isExposed,
         String onUpdate,
+        Duration interval,
         Duration cycle,
         Duration timeToCritical,
         Optional<Integer> restartLimit,

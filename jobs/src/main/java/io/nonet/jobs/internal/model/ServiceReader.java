@@ -97,6 +97,7 @@ record ServiceReader(String jobId, String jobName, String group) {
                         : check.text("Protocol").equals("https"),
                 check.isTrue("Expose"),
                 check.givenText("OnUpdate").orElse(service.text("OnUpdate")),
+                check.timeOrZero("Interval"),
                 cycle,
                 type.equals("script") ? toCritical.plus(SCRIPT_DELAY) : toCritical,
                 check.number("CheckRestart/Limit").or(() -> service.number("CheckRestart/Limit")),

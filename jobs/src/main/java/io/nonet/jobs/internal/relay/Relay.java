@@ -24,6 +24,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.awaitility.Awaitility;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * the cluster, or on the first node where there are no such containers.
  */
 public final class Relay implements Dialer, AutoCloseable {
+    /** The {@link #reason} of a request whose connection was refused, or has broken. */
+    public static final String CLOSED = "connection refused or closed";
+
     private static final int FIRST_PORT = 3100;
     /** The cluster and number of each running relay. Each takes the lowest free one, so it replaces one that an earlier process has left. */
     private static final Set<String> RUNNING = ConcurrentHashMap.newKeySet();
@@ -180,6 +185,32 @@ public final class Relay implements Dialer, AutoCloseable {
         };
     }
 
+    /**
+     * A fixed piece of work that the relay's other end has done.
+     *
+     * @param needed the processor's time for it
+     * @param taken how long that lasted there
+     */
+    public record Work(Duration needed, Duration taken) {}
+
+    /** Has its other end do a little work; empty if that does not answer. */
+    public Optional<Work> work() {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, (int) LIMIT.toMillis());
+            socket.setSoTimeout((int) LIMIT.toMillis());
+            socket.getOutputStream().write("work\n".getBytes(US_ASCII));
+            Matcher answer = Pattern.compile("(\\d+) (\\d+)\n")
+                    .matcher(new String(socket.getInputStream().readAllBytes(), US_ASCII));
+            return answer.matches()
+                    ? Optional.of(new Work(
+                            Duration.ofMillis(Long.parseLong(answer.group(1))),
+                            Duration.ofMillis(Long.parseLong(answer.group(2)))))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     private FailedException failed(@Nullable Throwable cause) {
         failures.incrementAndGet();
         return new FailedException(cause);
@@ -191,9 +222,7 @@ public final class Relay implements Dialer, AutoCloseable {
         if (e instanceof FailedException || e.getCause() instanceof FailedException) {
             return FailedException.WORDS;
         }
-        return e instanceof InterruptedIOException
-                ? "timeout"
-                : e instanceof SSLException ? "TLS failed" : "connection refused or closed";
+        return e instanceof InterruptedIOException ? "timeout" : e instanceof SSLException ? "TLS failed" : CLOSED;
     }
 
     /** Safe to repeat. */

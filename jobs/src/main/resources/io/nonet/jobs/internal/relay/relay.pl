@@ -4,15 +4,18 @@
 # refused, or "t" if nobody answered within 1.5 s, in which Linux has asked twice. After the client's last byte, the other side may go on
 # until it has been silent for LINGER seconds.
 #
+# For the line "work", a child uses 20 ms of a processor's time, and answers "NEEDED TAKEN" in milliseconds: how busy the machine is.
+#
 # One process serves all connections and never waits for one, so only the limit of open files bounds their number.
 use strict;
 use warnings;
 use IO::Socket::INET;
 use Socket qw(IPPROTO_TCP SO_ERROR TCP_NODELAY inet_aton pack_sockaddr_in);
-use Time::HiRes 'time';
+use POSIX '_exit';
+use Time::HiRes qw(CLOCK_MONOTONIC CLOCK_PROCESS_CPUTIME_ID clock_gettime time);
 
 my ($address) = @ARGV;
-$SIG{PIPE} = 'IGNORE';
+$SIG{PIPE} = $SIG{CHLD} = 'IGNORE';
 my $server = IO::Socket::INET->new(LocalAddr => $address, Listen => 4096, ReuseAddr => 1, Blocking => 0)
     or die "Cannot listen on $address: $!\n";
 
@@ -62,6 +65,7 @@ sub serve {
     if ($link->{state} eq 'line') {
         return !$is_late if !vec $readable, fileno $link->{client}, 1;
         receive($link->{client}, \$link->{to_service}) && length $link->{to_service} < 100 or return 0;
+        return work($link->{client}) if $link->{to_service} eq "work\n";
         return 0 if $link->{to_service} =~ /\n/ && !call($link);
     } elsif ($link->{state} eq 'connecting') {
         if (vec $writable, fileno $link->{service}, 1) {
@@ -86,6 +90,19 @@ sub call {
     prepare($link->{service});
     return 1 if connect($link->{service}, pack_sockaddr_in($port, $target)) || $!{EINPROGRESS};
     return !$!{EADDRNOTAVAIL} && answer($link, $!{ECONNREFUSED} ? 'r' : 't');
+}
+
+# Returns false, since the child has the connection from now on.
+sub work {
+    my ($client) = @_;
+    my $begin = clock_gettime(CLOCK_MONOTONIC);
+    return 0 if fork // 1;
+    # Else the other connections would not end before this process does.
+    close $_ for $server, grep { $_ && $_ != $client } map { @$_{qw(client service)} } @links;
+    my $needed;
+    1 while ($needed = clock_gettime(CLOCK_PROCESS_CPUTIME_ID)) < 0.02;
+    syswrite $client, sprintf "%d %d\n", 1000 * $needed, 1000 * (clock_gettime(CLOCK_MONOTONIC) - $begin);
+    _exit(0);
 }
 
 sub answer {

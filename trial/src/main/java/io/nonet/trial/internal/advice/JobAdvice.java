@@ -18,7 +18,6 @@ import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Trait;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +27,6 @@ import java.util.stream.Stream;
 
 /** What to change in the file of a job that did not survive. Advises only what would have helped, and is not in the file yet. */
 public final class JobAdvice {
-    /** Default of the clients' {@code max_kill_timeout}. */
-    private static final Duration MAX_KILL_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Rule ONE_AT_A_TIME = new Rule(
             "update",
@@ -63,16 +60,16 @@ public final class JobAdvice {
                     "Keep tasks running for a while after Nomad removes their service from Consul. Requests failed"
                             + " because clients still used the addresses of stopped instances.",
                     (symptoms, group) ->
-                            symptoms.failedDuringStop() && !group.block().delaysShutdown(),
+                            symptoms.failedBesideOthers(group) && !group.block().delaysShutdown(),
                     "shutdown_delay = \"5s\""),
             new Rule(
                     "kill_timeout",
                     "Give the task more time to shut down. Nomad killed it too early, and requests failed.",
-                    (symptoms, group) -> symptoms.failedDuringStop()
+                    (symptoms, group) -> symptoms.failedBesideOthers(group)
                             && group.block().delaysShutdown()
                             && group.block().tasks().stream()
                                     .anyMatch(task -> symptoms.killed().equals(Optional.of(task.name()))
-                                            && task.killTimeout().compareTo(MAX_KILL_TIMEOUT) < 0),
+                                            && task.killTimeout().compareTo(Group.MAX_KILL_TIMEOUT) < 0),
                     """
                     task "TASK" {
                       kill_timeout = "30s"
@@ -80,7 +77,7 @@ public final class JobAdvice {
             new Rule(
                     "check",
                     "Add a health check. Without one Consul lists instances before they can answer, and requests fail.",
-                    (symptoms, group) -> symptoms.failedDuringStop()
+                    (symptoms, group) -> symptoms.failedBesideOthers(group)
                             && servicesWithoutCheck(group).findAny().isPresent(),
                     """
                     service {
@@ -97,7 +94,7 @@ public final class JobAdvice {
                     "Move one instance at a time. Instances stopped before their replacements were healthy.",
                     (symptoms, group) -> symptoms.has(DRAINS)
                             && !group.isSystem()
-                            && symptoms.failedDuringStop()
+                            && symptoms.failedBesideOthers(group)
                             && group.block().migrate().stopsEarly(),
                     """
                     migrate {
@@ -184,6 +181,14 @@ public final class JobAdvice {
             return failed > 0 && impact.kind() == Kind.GRACEFUL;
         }
 
+        /** The same while another instance could have answered. Else no gentler stop helps. */
+        private boolean failedBesideOthers(Group group) {
+            return failedDuringStop()
+                    && (instances > 1
+                            || group.isSystem()
+                            || (has(UPDATES) && group.block().update().canary().orElse(0) > 0));
+        }
+
         private boolean has(Trait trait) {
             return impact.has(trait);
         }
@@ -240,9 +245,13 @@ public final class JobAdvice {
                 .toList();
     }
 
-    /** Advice for a group that got requests, and survived: if no request failed while instances stopped, that may be luck. */
-    public static List<Advice> forSurvivor(Impact impact, Group group) {
-        Symptoms oneFailure = new Symptoms(impact, 1, false, true, group.count(), false, Optional.empty(), false);
+    /**
+     * Advice for a group that got requests, of which none failed: while instances stopped, that may be luck.
+     *
+     * @param instances the number that its service has
+     */
+    public static List<Advice> forSurvivor(Impact impact, Group group, int instances) {
+        Symptoms oneFailure = new Symptoms(impact, 1, false, true, instances, false, Optional.empty(), false);
         return of(oneFailure, group).stream()
                 .filter(advice -> advice.stanza().equals("shutdown_delay"))
                 .map(advice -> new Advice(
@@ -265,7 +274,7 @@ public final class JobAdvice {
                                 1,
                                 false,
                                 job.isSystem(),
-                                group.count(),
+                                instances(job, group),
                                 false,
                                 Optional.empty(),
                                 false))
@@ -278,6 +287,14 @@ public final class JobAdvice {
                         advice.lines()))
                 .distinct()
                 .toList();
+    }
+
+    /** Of the groups in a file that share a service with this one. */
+    private static int instances(JobModel job, Group group) {
+        return job.groups().stream()
+                .filter(block -> block.lastingServices().stream().anyMatch(service -> group.provides(service.name())))
+                .mapToInt(GroupBlock::count)
+                .sum();
     }
 
     private static Advice advice(Rule rule, Group group, Symptoms symptoms) {

@@ -7,7 +7,6 @@ import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,8 +127,7 @@ public final class Caller {
 
     private List<Answered> requests(long since) {
         return stage.setup.requestsSince(since).stream()
-                .filter(some ->
-                        some.probe().reaches(group) && some.probe().call().protocol() != ServiceProbe.Protocol.TCP)
+                .filter(some -> some.probe().reaches(group) && some.probe().isRequest())
                 .flatMap(some -> some.all().stream())
                 .toList();
     }

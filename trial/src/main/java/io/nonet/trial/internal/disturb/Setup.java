@@ -40,9 +40,7 @@ public record Setup(
         List<Dependency> dependencies) {
     /** The requests of each probe since this moment of the timeline. */
     public List<Requests> requestsSince(long nanos) {
-        return clients.traffic().entrySet().stream()
-                .map(traffic -> Requests.since(nanos, traffic.getKey(), traffic.getValue()))
-                .toList();
+        return clients.requestsSince(nanos);
     }
 
     /**
@@ -54,7 +52,7 @@ public record Setup(
      */
     public Map<ServiceProbe, String> awaitRequests(String what, Duration limit, long since) {
         Map<ServiceProbe, String> failing = new LinkedHashMap<>();
-        if (clients.traffic().isEmpty()) {
+        if (!clients.sendsAny()) {
             return failing;
         }
         long justNow = cluster.timeline().nanos() - Requests.LONG_ENOUGH.toNanos();

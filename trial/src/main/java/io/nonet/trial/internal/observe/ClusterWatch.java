@@ -6,6 +6,7 @@ import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Watches for trouble that no disturbance has caused, as on a host that is overloaded. A job is not to blame for what fails then. */
@@ -29,7 +31,9 @@ public final class ClusterWatch implements AutoCloseable {
     private final RepeatedWork polling;
     private long lastTick;
 
-    public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed) {
+    /** @param control does a little work on the cluster's host */
+    public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed, Supplier<Optional<Relay.Work>> control) {
+        HostLoad load = new HostLoad();
         this.cluster = cluster;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()
@@ -37,7 +41,9 @@ public final class ClusterWatch implements AutoCloseable {
                 .map(NodeStub::id)
                 .collect(Collectors.toSet());
         this.lastTick = cluster.timeline().nanos();
-        this.polling = RepeatedWork.start(PAUSE, List.of(this::tick, this::lookAtClients));
+        this.polling = RepeatedWork.start(PAUSE, List.of(this::tick, this::lookAtClients, () -> control.get()
+                .flatMap(load::add)
+                .ifPresent(this::saw)));
     }
 
     private void tick() {

@@ -15,6 +15,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Span;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +54,8 @@ public final class JobWatch implements AutoCloseable {
     private final RepeatedWork health;
     private final RepeatedWork copies;
 
+    private volatile Optional<Instant> timeZero = Optional.empty();
+
     public JobWatch(Cluster cluster, TrialJobs jobs) {
         this.cluster = cluster;
         this.jobs = jobs;
@@ -81,6 +84,14 @@ public final class JobWatch implements AutoCloseable {
                 .map(AllocationHealth::allocation)
                 .filter(allocation -> !endedBefore.contains(allocation.id()))
                 .forEach(allocation -> known.merge(allocation.id(), allocation, EventHistory::merge));
+        all.stream()
+                .flatMap(one -> one.allocation().taskStates().values().stream())
+                .flatMap(task -> task.events().stream())
+                .flatMap(event -> Stream.ofNullable(event.time()))
+                .max(Comparator.naturalOrder())
+                .map(newest -> newest.minusNanos(now))
+                .filter(zero -> timeZero.map(zero::isAfter).orElse(true))
+                .ifPresent(zero -> timeZero = Optional.of(zero));
         Function<Group, Stream<AllocationHealth>> healthy =
                 group -> all.stream().filter(one -> one.isHealthy() && group.has(one.allocation()));
         ToLongFunction<Group> whole = group -> healthy.apply(group)
@@ -150,6 +161,11 @@ public final class JobWatch implements AutoCloseable {
                 .filter(group::has)
                 .sorted(Comparator.comparingLong(Allocation::createIndex))
                 .toList();
+    }
+
+    /** When the timeline began, by the clients' clock: an event that was seen at once tells it to a fraction of a second. */
+    public Optional<Instant> timeZero() {
+        return timeZero;
     }
 
     /** Present if more copies of a group ran than its count. */

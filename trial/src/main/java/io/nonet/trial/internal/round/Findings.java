@@ -13,6 +13,9 @@ public final class Findings {
     /** The id of a note that a disturbance which was asked for by name did not run. */
     public static final String SKIPPED = "skipped";
 
+    /** The id of a note that a job which nobody can ask was disturbed. Whatever the other jobs show, the trial then cannot pass. */
+    public static final String WORK_NOT_CHECKED = "work-not-checked";
+
     private Findings() {}
 
     public static Finding failure(String id, String text) {

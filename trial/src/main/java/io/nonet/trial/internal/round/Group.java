@@ -11,6 +11,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,11 @@ import java.util.stream.Stream;
  * @param nomad the version of Nomad that schedules it
  */
 public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock block, int count, String nomad) {
+    /** Default of the clients' {@code max_kill_timeout}. */
+    public static final Duration MAX_KILL_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
+
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
         return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
     }
@@ -75,6 +81,24 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                                         || !states.get(task).state().equals("running"))
                                 .map(task -> "its task " + task + " does not run")
                                 .toList());
+    }
+
+    /** For how long its tasks go on after their services were removed: its own {@code shutdown_delay}, and the longest of a task. */
+    public Duration shutdownDelay() {
+        return block.tasks().stream()
+                .map(TaskBlock::shutdownDelay)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .plus(block.shutdownDelay());
+    }
+
+    /** How long Nomad lets a task take to stop. */
+    public Duration killTimeout(String task) {
+        return block.tasks().stream()
+                .filter(own -> own.name().equals(task) && !own.killTimeout().isZero())
+                .map(own -> Collections.min(List.of(own.killTimeout(), MAX_KILL_TIMEOUT)))
+                .findFirst()
+                .orElse(USUAL_KILL_TIMEOUT);
     }
 
     public boolean usesVault() {

@@ -4,17 +4,41 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * The times that the user chose.
+ * What the user accepts.
  *
  * @param hold how much longer each fault is kept
  * @param maxOutage how long a service or a single instance may be down; empty if the user did not say
+ * @param caches the services, and the paths in tasks, whose data may be lost
  */
-public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> maxOutage) {
-    public static final Limits DEFAULT = new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty());
+public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches) {
+    public static final Limits DEFAULT = new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of());
 
     private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(2);
+
+    public Limits {
+        caches = Collections.unmodifiableSet(new TreeSet<>(caches));
+    }
+
+    public Limits withRequestTimeout(Duration timeout) {
+        return new Limits(timeout, hold, maxOutage, caches);
+    }
+
+    /** Whether one of the caches is a path, and not a service. */
+    public static boolean isPath(String cache) {
+        return cache.contains("/");
+    }
+
+    /** Whether a file is a cache, or lies in one. */
+    public boolean isInCache(String path) {
+        return caches.stream()
+                .filter(Limits::isPath)
+                .map(cache -> cache.replaceFirst("/+$", "") + "/")
+                .anyMatch((path + "/")::startsWith);
+    }
 
     /** How long a client may go without an answer though other instances work: it waits for one, and then asks the next. */
     public Duration oneLostRequest() {

@@ -2,7 +2,6 @@ package io.nonet.trial.internal.round;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The requests of one probe during some time, and what they show.
@@ -26,6 +27,9 @@ import java.util.stream.Collectors;
 public record Requests(ServiceProbe probe, List<Answered> all, long from, long to) {
     /** The error of a request that could not be sent. */
     public static final String NO_INSTANCE = "no instance";
+
+    /** A service that needs this long for an answer is slow: a stop may cut its requests off. */
+    public static final Duration SLOW = Duration.ofMillis(500);
 
     /** If every fourth request fails, so many succeed in a row once in 100,000 times. */
     private static final int ENOUGH = 40;
@@ -41,18 +45,30 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         all = List.copyOf(all);
     }
 
-    /** Those that have ended, without the bodies of their answers. */
-    public static Requests since(long from, ServiceProbe probe, ServiceTraffic traffic) {
-        long to = traffic.answeredUntil();
+    /**
+     * Some of a probe's requests, without the bodies of their answers.
+     *
+     * @param to the moment before which all requests have ended
+     */
+    public static Requests of(ServiceProbe probe, Stream<Answered> requests, long from, long to) {
         return new Requests(
                 probe,
-                traffic.requests().stream()
-                        .filter(request -> request.startNanos() >= from && request.startNanos() < to)
+                requests.filter(request -> request.startNanos() < to)
                         .sorted(Comparator.comparingLong(Answered::startNanos))
                         .map(one -> new Answered(one.target(), one.startNanos(), one.latency(), "", one.error()))
                         .toList(),
                 from,
                 Math.max(from, to));
+    }
+
+    /** One that could not be sent, since no instance was listed. */
+    public static Answered withoutInstance(long start) {
+        return new Answered("nobody", start, Duration.ZERO, "", Optional.of(NO_INSTANCE));
+    }
+
+    /** When a request ended, on the timeline. */
+    public static long end(Answered request) {
+        return request.startNanos() + request.latency().toNanos();
     }
 
     public List<Answered> failed() {
@@ -91,17 +107,22 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
 
     /** The longest time in which no client got a good answer. */
     public Duration silence() {
+        return longestSilence().longest();
+    }
+
+    /** When that was. */
+    public Span longestSilence() {
+        Span longest = new Span(from, from, Duration.ZERO);
         long last = from;
-        long longest = 0;
-        for (long end : all.stream()
-                .filter(request -> !request.isFailure())
-                .mapToLong(request -> request.startNanos() + request.latency().toNanos())
-                .sorted()
-                .toArray()) {
-            longest = Math.max(longest, end - last);
+        LongStream answers =
+                all.stream().filter(request -> !request.isFailure()).mapToLong(Requests::end);
+        for (long end : LongStream.concat(answers.sorted(), LongStream.of(to)).toArray()) {
+            if (end - last > longest.longest().toNanos()) {
+                longest = new Span(last, end, Duration.ofNanos(end - last));
+            }
             last = end;
         }
-        return Duration.ofNanos(Math.max(longest, to - last));
+        return longest;
     }
 
     /** How long the service was down: its longest silence, unless no request failed. */
@@ -163,7 +184,7 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                     longest = othersFailed(first, request) ? longest : Collections.max(List.of(longest, time));
                     first = null;
                 }
-                previous = request.startNanos() + request.latency().toNanos();
+                previous = end(request);
             }
         }
         return Optional.of(longest).filter(time -> !time.isZero());

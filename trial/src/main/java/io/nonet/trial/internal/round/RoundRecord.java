@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.round;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
  * @param traffic of each probe that was sent
  * @param servicesDown when each service had no healthy instance, if it ever had none
  * @param jobs in the order of their files
+ * @param timeZero when the timeline began, by the clock of the tasks' events; empty if they had none
  */
 public record RoundRecord(
         String disturbance,
@@ -29,7 +31,8 @@ public record RoundRecord(
         Optional<CheckRecord> check,
         List<Traffic> traffic,
         Map<String, Span> servicesDown,
-        List<JobRecord> jobs) {
+        List<JobRecord> jobs,
+        Optional<Instant> timeZero) {
     public RoundRecord {
         traffic = List.copyOf(traffic);
         servicesDown = Collections.unmodifiableMap(new TreeMap<>(servicesDown));
@@ -40,8 +43,20 @@ public record RoundRecord(
      * The requests of one probe.
      *
      * @param stillFailing how the requests failed at the end; empty if they succeeded again
+     * @param kept the connections that were kept open beside them
+     * @param writes empty unless the probe writes records
+     * @param noWrites why a server that Nonet knows got no records
      */
-    public record Traffic(Requests requests, Optional<String> stillFailing) {
+    public record Traffic(
+            Requests requests,
+            Optional<String> stillFailing,
+            List<KeptConnection> kept,
+            Optional<Writes> writes,
+            Optional<String> noWrites) {
+        public Traffic {
+            kept = List.copyOf(kept);
+        }
+
         public ServiceProbe probe() {
             return requests.probe();
         }
@@ -76,11 +91,19 @@ public record RoundRecord(
 
     /** By the group's requests, which notice an outage at once; else by its health. */
     public Duration downFor(GroupRecord seen) {
-        return trafficOf(seen.group()).stream()
-                .map(some -> some.requests().outage())
-                .max(Comparator.naturalOrder())
-                .or(() -> seen.down().map(Span::longest))
-                .orElse(Duration.ZERO);
+        return downtime(seen).map(Span::longest).orElse(Duration.ZERO);
+    }
+
+    /** When that was; empty if it was never down. */
+    public Optional<Span> downtime(GroupRecord seen) {
+        List<Traffic> own = trafficOf(seen.group());
+        return own.isEmpty()
+                ? seen.down().map(span -> new Span(span.last() - span.longest().toNanos(), span.last(), span.longest()))
+                : own.stream()
+                        .map(Traffic::requests)
+                        .filter(some -> !some.failed().isEmpty())
+                        .map(Requests::longestSilence)
+                        .max(Comparator.comparing(Span::longest));
     }
 
     /** For how long a new instance failed the requests of a probe before it was ready; empty if none did. */

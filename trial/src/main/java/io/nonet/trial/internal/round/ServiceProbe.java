@@ -41,16 +41,25 @@ public record ServiceProbe(
         return new ServiceProbe(registrations, call, isChosen, true, through);
     }
 
+    /** Numbered records for the same instances, at the service's own port. */
+    public ServiceProbe writing(String protocol) {
+        Call writes = new Call(Protocol.WRITES, false, protocol, "", Hidden.of(""), Hidden.of(Map.of()), "", "");
+        return new ServiceProbe(registrations, writes, false, isDirect, Optional.empty());
+    }
+
     public enum Protocol {
         /** In the order in which their answers say most about a service. */
         HTTP,
         GRPC,
-        TCP
+        TCP,
+        /** Numbered records, in the language of a database or broker. No check asks that. */
+        WRITES
     }
 
     /**
      * One request, or one connection.
      *
+     * @param method for writes the name of their protocol
      * @param path for gRPC the service whose health is asked; empty for the whole server
      * @param port a label or a number; empty for the service's own port
      * @param serverName for TLS; empty for none
@@ -150,6 +159,7 @@ public record ServiceProbe(
                 case HTTP -> method + " " + path + how;
                 case GRPC -> "the gRPC health check" + how;
                 case TCP -> "only TCP connections" + how;
+                case WRITES -> method + " writes";
             };
         }
     }
@@ -245,6 +255,11 @@ public record ServiceProbe(
         return call.protocol() == Protocol.HTTP;
     }
 
+    /** Whether it is a request in HTTP or gRPC, for which a program may have to ask others. */
+    public boolean isRequest() {
+        return speaksHttp() || call.protocol() == Protocol.GRPC;
+    }
+
     public boolean reaches(Group group) {
         return group.services().stream().anyMatch(own -> registrations.stream().anyMatch(one -> isSame(one, own)));
     }
@@ -267,7 +282,7 @@ public record ServiceProbe(
                             through.get().label(),
                             service());
         }
-        return call + (call.protocol() == Protocol.TCP ? " to" : " of") + " service " + service()
+        return call + (isRequest() ? " of" : " to") + " service " + service()
                 + (hasSidecar() ? " through the mesh" : "");
     }
 }

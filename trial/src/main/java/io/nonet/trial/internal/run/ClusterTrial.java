@@ -28,7 +28,9 @@ import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.ClusterWatch;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.observe.Disks;
+import io.nonet.trial.internal.observe.HostLoad;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
@@ -108,6 +110,7 @@ final class ClusterTrial {
             TrialJobs jobs = TrialJobs.plan(cluster, read());
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), options.service, options.requests);
+            options.requireCachesIn(jobs.groups());
             options.through.ifPresent(balancer -> Edge.requireTags(balancer, probes));
             TrialPlan plan = TrialPlan.of(options.selection, cluster.topology(), jobs.groups());
             plan.lacks()
@@ -189,9 +192,12 @@ final class ClusterTrial {
         Clients clients = new Clients(cluster, jobs, disturbed::contains);
         try {
             Duration timeout = options.limits().requestTimeout();
-            clients.start(
-                    options.through.isPresent() ? clients.through(options.through.get(), probes, timeout) : probes,
-                    timeout);
+            Limits limits = options.limits()
+                    .withRequestTimeout(clients.start(
+                            options.through.isPresent()
+                                    ? clients.through(options.through.get(), probes, timeout)
+                                    : probes,
+                            options.givenRequestTimeout()));
             clients.pastTheBalancer()
                     .forEach(service -> agenda.notDone("Service " + service + " was not asked through "
                             + options.through.orElseThrow().label()
@@ -202,13 +208,17 @@ final class ClusterTrial {
                     jobs,
                     clients,
                     disks,
-                    options.limits(),
+                    limits,
                     options.service,
                     options.check,
                     addresses,
                     disturbed,
                     new ArrayList<>());
             stopProbesThatNeverSucceed(setup);
+            if (options.writes) {
+                clients.startWrites(timeout);
+            }
+            clients.keepConnections();
             runRounds(setup);
         } finally {
             CleanUp.run(story, "stop the clients", clients::close);
@@ -233,17 +243,16 @@ final class ClusterTrial {
     }
 
     private Optional<Ending> start(TrialJobs jobs) {
-        try (ClusterWatch watch = new ClusterWatch(cluster, node -> false)) {
-            return jobs.start(!options.onlyStarts())
-                    .map(problem -> new Ending(
-                            missingServices.isEmpty() && watch.trouble().isEmpty()
-                                    ? Verdict.FAILED
-                                    : Verdict.INCONCLUSIVE,
-                            withMissingServices(watch.trouble()
-                                            .map(trouble -> Findings.excuse(trouble, problem))
-                                            .orElse(problem))
-                                    + new Mesh(cluster, jobs)
-                                            .denied().stream().map("\n"::concat).collect(Collectors.joining())));
+        try (ClusterWatch watch = new ClusterWatch(cluster, node -> false, Optional::empty)) {
+            return jobs.start(!options.onlyStarts()).map(problem -> {
+                Optional<String> trouble = watch.trouble().or(() -> HostLoad.measure(cluster));
+                return new Ending(
+                        missingServices.isEmpty() && trouble.isEmpty() ? Verdict.FAILED : Verdict.INCONCLUSIVE,
+                        withMissingServices(trouble.map(words -> Findings.excuse(words, problem))
+                                        .orElse(problem))
+                                + new Mesh(cluster, jobs)
+                                        .denied().stream().map("\n"::concat).collect(Collectors.joining()));
+            });
         }
     }
 
@@ -350,6 +359,7 @@ final class ClusterTrial {
             throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
         });
         setup.disks().read();
+        setup.clients().forgetWrites();
     }
 
     /** The job's own failures are findings. So an exception is the fault of the cluster, of Nonet, or of the user's input. */

@@ -47,14 +47,15 @@ final class Results {
         List<JobTried> failed =
                 results.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
         List<JobTried> unknown = results.stream()
-                .filter(one -> one.verdict() != Verdict.PASSED && !one.cameBackUnchecked())
+                .filter(one -> one.verdict() != Verdict.PASSED
+                        && (!one.cameBackUnchecked() || has(one, Findings.WORK_NOT_CHECKED)))
                 .toList();
         if (!failed.isEmpty()) {
             return new Ending(Verdict.FAILED, "The job did not survive:" + listed(failed));
         }
         if (!endings.isEmpty()) {
             // A job that starts on one cluster and not on another is not shown to be broken.
-            boolean agree = results.stream().allMatch(Results::wasSkipped)
+            boolean agree = results.stream().allMatch(one -> has(one, Findings.SKIPPED))
                     && endings.stream().map(Ending::verdict).distinct().count() == 1;
             return agree
                     ? endings.get(0)
@@ -63,7 +64,7 @@ final class Results {
         if (results.isEmpty()) {
             return new Ending(Verdict.VACUOUS, "None of the chosen disturbances applies to this job.");
         }
-        if (!unknown.isEmpty()) {
+        if (!unknown.isEmpty() && !results.stream().allMatch(JobTried::cameBackUnchecked)) {
             return new Ending(Verdict.INCONCLUSIVE, "It is not known whether the job survives:" + listed(unknown));
         }
         // Jobs are judged together: one that nobody asked may serve one that was asked.
@@ -76,8 +77,8 @@ final class Results {
                                 : "The job survived what was tried, but not all that was asked for was done.");
     }
 
-    private static boolean wasSkipped(JobTried result) {
-        return result.findings().stream().anyMatch(finding -> finding.id().equals(Findings.SKIPPED));
+    private static boolean has(JobTried result, String id) {
+        return result.findings().stream().anyMatch(finding -> finding.id().equals(id));
     }
 
     private static String listed(List<JobTried> results) {

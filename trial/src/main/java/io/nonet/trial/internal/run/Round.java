@@ -100,14 +100,12 @@ final class Round {
         long relayFailures = setup.clients().relayFailures();
         Stage stage = new Stage(setup, check, random, toUndo);
         try (check;
-                ClusterWatch clusterWatch = new ClusterWatch(cluster, setup.disturbed()::contains);
+                ClusterWatch clusterWatch =
+                        new ClusterWatch(cluster, setup.disturbed()::contains, setup.clients()::control);
                 JobWatch watch = new JobWatch(cluster, jobs)) {
             disturb(stage, watch, disks);
             Optional<CheckRecord> runs = endCheck();
-            List<RoundRecord.Traffic> traffic = setup.requestsSince(stage.begin).stream()
-                    .map(some -> new RoundRecord.Traffic(
-                            some, Optional.ofNullable(stage.notes.failing().get(some.probe()))))
-                    .toList();
+            List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());
             boolean relayFailed = setup.clients().relayFailures() > relayFailures && !impact.has(Trait.CUTS_ALL_POWER);
             Map<TrialJob, String> lacking = unhealthyJobs(watch);
             Map<TrialJob, List<String>> leftovers = Leftovers.await(cluster, jobs, watch);
@@ -132,7 +130,8 @@ final class Round {
                                     backAfter.getOrDefault(job, Duration.ZERO),
                                     leftovers.getOrDefault(job, List.of()),
                                     groups(job, lacking.containsKey(job), before, stage, watch)))
-                            .toList());
+                            .toList(),
+                    watch.timeZero());
         }
     }
 

@@ -1,15 +1,18 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +40,11 @@ public final class TrialOptions {
     /** Whether data that is left behind counts against a job. */
     public boolean looksAtFiles = true;
 
+    /** Whether databases and brokers get numbered records. */
+    public boolean writes = true;
+
     private Limits limits = Limits.DEFAULT;
+    private boolean hasRequestTimeout;
 
     public TrialOptions(List<JobFile> files) {
         this.files = List.copyOf(files);
@@ -49,17 +56,46 @@ public final class TrialOptions {
 
     public void requestTimeout(Duration timeout) {
         require("--request-timeout", timeout, Duration.ofMillis(1), LONGEST_REQUEST);
-        limits = new Limits(timeout, limits.hold(), limits.maxOutage());
+        limits = limits.withRequestTimeout(timeout);
+        hasRequestTimeout = true;
     }
 
     public void hold(Duration time) {
         require("--hold", time, Duration.ZERO, LONGEST_TIME);
-        limits = new Limits(limits.requestTimeout(), time, limits.maxOutage());
+        limits = new Limits(limits.requestTimeout(), time, limits.maxOutage(), limits.caches());
     }
 
     public void maxOutage(Duration time) {
         require("--max-outage", time, Duration.ZERO, LONGEST_TIME);
-        limits = new Limits(limits.requestTimeout(), limits.hold(), Optional.of(time));
+        limits = new Limits(limits.requestTimeout(), limits.hold(), Optional.of(time), limits.caches());
+    }
+
+    public void cache(String serviceOrPath) {
+        if (serviceOrPath.isBlank()) {
+            throw new JobFileException("--cache: expected the name of a service, or a path in a task, found none");
+        }
+        Set<String> caches = new HashSet<>(limits.caches());
+        caches.add(serviceOrPath);
+        limits = new Limits(limits.requestTimeout(), limits.hold(), limits.maxOutage(), caches);
+    }
+
+    /** The user's limit for a request; empty if a slow service may get a longer one than usual. */
+    Optional<Duration> givenRequestTimeout() {
+        return Optional.of(limits.requestTimeout()).filter(any -> hasRequestTimeout);
+    }
+
+    /** @throws JobFileException if a cache is neither a path nor a service of these groups */
+    void requireCachesIn(List<Group> groups) {
+        List<String> services = groups.stream()
+                .flatMap(group -> group.services().stream().map(ServiceBlock::name))
+                .distinct()
+                .toList();
+        for (String cache : limits.caches()) {
+            if (!Limits.isPath(cache) && !services.contains(cache)) {
+                throw new JobFileException("--cache: expected a path in a task, such as /var/cache/app, or a service ("
+                        + (services.isEmpty() ? "there is none" : String.join(", ", services)) + "), found " + cache);
+            }
+        }
     }
 
     public boolean onlyStarts() {

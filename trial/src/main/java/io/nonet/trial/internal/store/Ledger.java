@@ -11,6 +11,7 @@ import io.nonet.chaos.judge.Budget;
 import io.nonet.chaos.judge.Judge;
 import io.nonet.cluster.MachineException;
 import io.nonet.observe.Outcome;
+import io.nonet.trial.internal.round.Writes.Weakness;
 import java.io.IOException;
 import java.io.Serial;
 import java.net.InetSocketAddress;
@@ -77,18 +78,6 @@ public final class Ledger {
 
     /** The writes that were acknowledged, and how many of these are missing. */
     public record Count(int acknowledged, int lost) {}
-
-    /**
-     * A setting with which a server loses acknowledged writes in a crash, although its disk is kept.
-     *
-     * @param setting such as {@code appendonly = no}
-     * @param arguments for the server's command line, which mend it
-     */
-    public record Weakness(String setting, List<String> arguments) {
-        public Weakness {
-            arguments = List.copyOf(arguments);
-        }
-    }
 
     private record Setup(Optional<Weakness> weakness, boolean looksLikeACache) {}
 

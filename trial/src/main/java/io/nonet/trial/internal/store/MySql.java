@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.client.consul.Session;
+import io.nonet.trial.internal.round.Writes.Weakness;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +73,9 @@ final class MySql implements Protocol {
             }
 
             @Override
-            public Optional<Ledger.Weakness> weakness() throws SQLException {
+            public Optional<Weakness> weakness() throws SQLException {
                 return column("SELECT @@innodb_flush_log_at_trx_commit").contains("0")
-                        ? Optional.of(new Ledger.Weakness(
+                        ? Optional.of(new Weakness(
                                 "innodb_flush_log_at_trx_commit = 0", List.of("--innodb-flush-log-at-trx-commit=1")))
                         : Optional.empty();
             }

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.client.consul.Session;
+import io.nonet.trial.internal.round.Writes.Weakness;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -81,13 +83,13 @@ final class PostgreSql implements Protocol {
             }
 
             @Override
-            public Optional<Ledger.Weakness> weakness() throws SQLException {
+            public Optional<Weakness> weakness() throws SQLException {
                 List<String> off = column(
                         "SELECT name FROM pg_settings WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off' ORDER BY name");
                 if (off.isEmpty()) {
                     return Optional.empty();
                 }
-                return Optional.of(new Ledger.Weakness(
+                return Optional.of(new Weakness(
                         off.stream().map(name -> name + " = off").collect(Collectors.joining(", ")),
                         off.stream()
                                 .flatMap(name -> Stream.of("-c", name + "=on"))

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.trial.internal.round.Writes.Weakness;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ interface Protocol {
         /** All records, which stay where they are; none if the table or queue is missing. */
         Set<Long> read() throws Exception;
 
-        default Optional<Ledger.Weakness> weakness() throws Exception {
+        default Optional<Weakness> weakness() throws Exception {
             return Optional.empty();
         }
 

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.client.consul.Session;
+import io.nonet.trial.internal.round.Writes.Weakness;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.HashSet;
@@ -155,14 +157,14 @@ final class Redis implements Protocol {
         }
 
         @Override
-        public Optional<Ledger.Weakness> weakness() throws Failure {
+        public Optional<Weakness> weakness() throws Failure {
             List<String> info = info();
             // Here, since the first write succeeds if its key happens to belong to this instance.
             if (info.contains("cluster_enabled:1")) {
                 throw inCluster();
             }
             return info.contains("aof_enabled:0")
-                    ? Optional.of(new Ledger.Weakness("appendonly = no", List.of("--appendonly", "yes")))
+                    ? Optional.of(new Weakness("appendonly = no", List.of("--appendonly", "yes")))
                     : Optional.empty();
         }
 

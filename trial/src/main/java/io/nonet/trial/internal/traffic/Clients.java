@@ -1,28 +1,31 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.client.ClientException;
-import io.nonet.client.nomad.NomadClient;
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
-import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.ServiceProbe.Call;
-import io.nonet.trial.internal.traffic.Discovery.Instance;
+import io.nonet.trial.internal.round.Writes;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -33,8 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,6 +53,10 @@ public final class Clients implements AutoCloseable {
     /** A TLS handshake costs as much as some plain requests, and databases block a host that often connects without a word. */
     private static final int SLOWER = 4;
 
+    /** Each costs a login, and PostgreSQL a process. */
+    private static final int WRITERS = 2;
+    /** For the first answer to a request of the user's. */
+    private static final Duration LONGEST_ANSWER = Duration.ofMinutes(1);
     /** Consul checks a proxy every 10 s, and then tells the others. */
     private static final Duration TO_CARRY = Duration.ofSeconds(30);
 
@@ -58,47 +65,188 @@ public final class Clients implements AutoCloseable {
 
     private final Cluster cluster;
     private final TrialJobs jobs;
-    private final Predicate<String> isDisturbed;
+    private final Targets targets;
+    private final Stores stores;
     private final Relay relay;
     private final Mesh mesh;
     private final Map<ServiceProbe, Target> atTheEdge = new HashMap<>();
-    private final Set<String> nodeAddresses;
-    /** The services that have other addresses. */
-    private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
 
     /** The services with a balancer's tags that are asked without it. */
     private final Set<String> pastTheBalancer = new TreeSet<>();
 
     private final Deque<Runnable> closers = new ArrayDeque<>();
-    private final Map<Lookup, Discovery> discoveries = new HashMap<>();
-    private final Map<ServiceProbe, ServiceTraffic> traffic = new LinkedHashMap<>();
-    /** By allocation and label. */
-    private final Map<String, Map<String, Integer>> ports = new ConcurrentHashMap<>();
+    private final Map<ServiceProbe, Sender> senders = new LinkedHashMap<>();
+    private final Map<ServiceProbe, KeptClients> kept = new HashMap<>();
+    private final Map<ServiceProbe, WriteClient> writers = new LinkedHashMap<>();
+    /** The probes of the services that are not slow, with the clients that could keep a connection. */
+    private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
     /** @param isDisturbed whether a disturbance aims at the node of this name */
     public Clients(Cluster cluster, TrialJobs jobs, Predicate<String> isDisturbed) {
         this.cluster = cluster;
         this.jobs = jobs;
         this.mesh = new Mesh(cluster, jobs);
-        this.isDisturbed = isDisturbed;
-        this.nodeAddresses = cluster.machines().stream().map(Machine::address).collect(Collectors.toSet());
+        this.targets = new Targets(cluster, jobs, isDisturbed, closers::push);
         this.relay = new Story(cluster.timeline())
                 .await("wait until Nonet can reach the cluster's network", Polling.SOON, () -> Relay.start(cluster));
         closers.push(relay::close);
+        this.stores = new Stores(cluster, jobs, targets, this::dialer);
+        closers.push(stores::close);
     }
 
-    public void start(List<ServiceProbe> probes, Duration timeout) {
+    /**
+     * Starts the clients of these probes.
+     *
+     * @param given the user's limit for a request; without one a slow service gets as long as it needs
+     * @return the longest limit that a request has
+     */
+    public Duration start(List<ServiceProbe> probes, Optional<Duration> given) {
         Timeline timeline = cluster.timeline();
+        Duration usual = given.orElse(Limits.DEFAULT.requestTimeout());
+        Duration longest = usual;
         Duration pause =
                 PAUSE.multipliedBy(Math.max(AT_FULL_RATE, probes.size())).dividedBy(AT_FULL_RATE);
         for (ServiceProbe probe : probes) {
-            Call call = probe.call();
+            Optional<Pace> pace = pace(probe, probe.isChosen() ? given.orElse(LONGEST_ANSWER) : usual);
+            Duration timeout = given.or(() -> pace.map(Pace::timeout)).orElse(usual);
+            longest = Collections.max(List.of(longest, timeout));
             ProbeClient client = client(probe, timeout);
-            Duration own =
-                    probe.speaksHttp() && !call.tls() && !probe.hasSidecar() ? pause : pause.multipliedBy(SLOWER);
-            traffic.put(
-                    probe, ServiceTraffic.of(probe.service(), Collections.nCopies(PER_PROBE, client), own, timeline));
+            if (pace.isPresent()) {
+                senders.put(probe, new PacedSender(probe.service(), client, listed(probe), pace.get(), timeline));
+                continue;
+            }
+            Duration own = probe.speaksHttp() && !probe.call().tls() && !probe.hasSidecar()
+                    ? pause
+                    : pause.multipliedBy(SLOWER);
+            senders.put(
+                    probe,
+                    Sender.of(
+                            ServiceTraffic.of(probe.service(), Collections.nCopies(PER_PROBE, client), own, timeline)));
+            if (probe.isRequest() && probe.through().isEmpty()) {
+                connectors.put(probe, client);
+            }
         }
+        return longest;
+    }
+
+    /** Empty unless the service is slow. */
+    private Optional<Pace> pace(ServiceProbe probe, Duration limit) {
+        if (!probe.isRequest()) {
+            return Optional.empty();
+        }
+        Timeline timeline = cluster.timeline();
+        AtomicReference<Optional<Pace>> pace = new AtomicReference<>(Optional.empty());
+        // A service without a check may not listen yet. Whatever else is wrong shows before the first disturbance.
+        new Waits(timeline)
+                .until(
+                        "Nonet knows how fast service " + probe.service() + " answers",
+                        probe.isChosen() ? TO_CARRY : Duration.ZERO,
+                        () -> {
+                            Optional<Target> target =
+                                    listed(probe).get().stream().findFirst();
+                            Function<Duration, Answered> ask =
+                                    timeout -> client(probe, timeout).request(target, timeline.nanos());
+                            Answered first = ask.apply(limit);
+                            pace.set(Pace.measure(first, ask));
+                            return first.error()
+                                    .filter(error -> error.equals(Requests.NO_INSTANCE) || error.equals(Relay.CLOSED));
+                        });
+        return requireNonNull(pace.get());
+    }
+
+    /** Writes numbered records to those of the services that are databases or brokers, in place of mere connections. */
+    public void startWrites(Duration timeout) {
+        stores.find(List.copyOf(senders.keySet()), timeout);
+        stores.refused.forEach((probe, why) -> new Story(cluster.timeline())
+                .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
+        stores.found.forEach((asked, client) -> {
+            ServiceProbe probe = asked.writing(client.ledger.protocol());
+            if (!asked.isRequest()) {
+                stop(asked);
+            }
+            writers.put(probe, client);
+            connectors.put(probe, client);
+            senders.put(
+                    probe,
+                    Sender.of(ServiceTraffic.of(
+                            probe.service(),
+                            Collections.nCopies(WRITERS, client),
+                            PAUSE.multipliedBy(SLOWER),
+                            cluster.timeline())));
+        });
+    }
+
+    /** Keeps a connection open to each instance of the services that allow it. */
+    public void keepConnections() {
+        connectors.forEach((probe, connector) -> {
+            Supplier<List<Target>> listed = listed(probe);
+            if (listed.get().stream().limit(1).anyMatch(target -> KeptClients.canKeep(connector, target))) {
+                kept.put(
+                        probe,
+                        new KeptClients(connector, listed, jobs.instances(probe.service()), cluster.timeline()::nanos));
+            }
+        });
+    }
+
+    /** The requests of each probe that began since this moment of the timeline. */
+    public List<Requests> requestsSince(long nanos) {
+        return requests(nanos, request -> request.startNanos() >= nanos);
+    }
+
+    private List<Requests> requests(long from, Predicate<Answered> which) {
+        List<Requests> all = new ArrayList<>();
+        senders.forEach((probe, sender) -> {
+            long to = sender.answeredUntil();
+            all.add(Requests.of(probe, sender.requests().stream().filter(which), from, to));
+        });
+        return all;
+    }
+
+    /**
+     * What the clients have seen in a round, also with the requests that were under way when it began. Reads all records back.
+     *
+     * @param failing how the requests of some probes still fail
+     */
+    public List<Traffic> record(long begin, Map<ServiceProbe, String> failing) {
+        return requests(begin, request -> Requests.end(request) >= begin).stream()
+                .map(some -> {
+                    ServiceProbe probe = some.probe();
+                    return new Traffic(
+                            some,
+                            Optional.ofNullable(failing.get(probe)),
+                            Optional.ofNullable(kept.get(probe))
+                                    .map(own -> own.since(begin))
+                                    .orElse(List.of()),
+                            Optional.ofNullable(writers.get(probe))
+                                    .map(client -> readBack(probe, client, !failing.containsKey(probe))),
+                            Optional.ofNullable(stores.refused.get(probe)));
+                })
+                .toList();
+    }
+
+    /** @param hopeful whether the service answers, so that a failed read is worth another */
+    private Writes readBack(ServiceProbe probe, WriteClient client, boolean hopeful) {
+        int instances = jobs.groups().stream()
+                .filter(probe::reaches)
+                .mapToInt(Group::count)
+                .sum();
+        Deque<Writes> reads = new ArrayDeque<>();
+        new Waits(cluster.timeline())
+                .until("the writes to service " + probe.service() + " are read back", TO_CARRY, () -> {
+                    reads.push(client.readBack(instances));
+                    return reads.element().notRead().filter(any -> hopeful);
+                });
+        return reads.element();
+    }
+
+    /** Call it when the jobs were started anew, and so owe nobody their records. */
+    public void forgetWrites() {
+        writers.values().forEach(client -> client.ledger.forget());
+    }
+
+    /** How long a sound service in the cluster takes for a little work, if it answers. */
+    public Optional<Relay.Work> control() {
+        return relay.work();
     }
 
     /**
@@ -112,7 +260,7 @@ public final class Clients implements AutoCloseable {
                 .forEach(probe -> tags.put(
                         probe,
                         probe.lookup().inNomad()
-                                ? nomadOf(probe.service()).services().tags(probe.service())
+                                ? targets.nomadOf(probe.service()).services().tags(probe.service())
                                 : cluster.consul().catalog().service(probe.service()).stream()
                                         .flatMap(one -> one.serviceTags().stream())
                                         .distinct()
@@ -174,16 +322,19 @@ public final class Clients implements AutoCloseable {
     }
 
     private ProbeClient client(ServiceProbe probe, Duration timeout) {
-        Optional<Target> edge = Optional.ofNullable(atTheEdge.get(probe));
+
         ProbeClient client = new ProbeClient(
-                probe.call(),
-                dialer(probe),
-                edge.isPresent() ? () -> edge : inTurn(probe, probe.call().port()),
-                timeout,
-                cluster.timeline()::nanos);
+                probe.call(), dialer(probe), Targets.inTurn(listed(probe)), timeout, cluster.timeline()::nanos);
         probe.through().ifPresent(client::behind);
         // An answer may have a secret in any encoding, or one that an engine has made.
         return cluster.topology().vault() ? client.withoutBodies() : client;
+    }
+
+    private Supplier<List<Target>> listed(ServiceProbe probe) {
+        Target edge = atTheEdge.get(probe);
+        return edge != null
+                ? () -> List.of(edge)
+                : targets.listed(probe, probe.call().port());
     }
 
     private Dialer dialer(ServiceProbe probe) {
@@ -233,99 +384,36 @@ public final class Clients implements AutoCloseable {
     public Map<String, InetSocketAddress> forward() {
         Map<String, InetSocketAddress> addresses = new TreeMap<>();
         for (ServiceProbe probe : ServiceProbe.ofChecks(jobs.groups())) {
-            ServiceProbe way = traffic.keySet().stream()
+            ServiceProbe way = senders.keySet().stream()
                             .anyMatch(sent -> sent.isDirect()
                                     && sent.through().isEmpty()
                                     && sent.service().equals(probe.service()))
                     ? probe.direct()
                     : probe;
-            Forwarder forwarder = new Forwarder(dialer(way), inTurn(way, ""));
+            Forwarder forwarder = new Forwarder(dialer(way), Targets.inTurn(targets.listed(way, "")));
             closers.push(forwarder::close);
             addresses.putIfAbsent(probe.service(), forwarder.address());
         }
         return addresses;
     }
 
-    /** The clients of each probe that is still sent. */
-    public Map<ServiceProbe, ServiceTraffic> traffic() {
-        return Collections.unmodifiableMap(traffic);
+    /** Whether any probe is still sent. */
+    public boolean sendsAny() {
+        return !senders.isEmpty();
     }
 
     public void stop(ServiceProbe probe) {
-        Optional.ofNullable(traffic.remove(probe)).ifPresent(ServiceTraffic::close);
-    }
-
-    /** @param port a label or a number; empty for the service's own */
-    private Supplier<Optional<Target>> inTurn(ServiceProbe probe, String port) {
-        Discovery discovery = discoveries.computeIfAbsent(probe.lookup(), this::follow);
-        NomadClient nomad = nomadOf(probe.service());
-        Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
-        AtomicLong turn = new AtomicLong();
-        return () -> {
-            List<Target> targets = discovery.now().stream()
-                    .filter(instance -> isOwn.computeIfAbsent(
-                            instance.id(), id -> probe.registrations().stream().anyMatch(block -> block.hasId(id))))
-                    .filter(instance -> isOnANode(probe, instance))
-                    .flatMap(instance -> port(nomad, instance, port).stream()
-                            .map(number -> new Target(instance.node(), instance.address(), number)))
-                    .toList();
-            return targets.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(targets.get((int) (turn.getAndIncrement() % targets.size())));
-        };
-    }
-
-    /** A job may register any address, such as that of a real server. Nonet sends nothing there. */
-    private boolean isOnANode(ServiceProbe probe, Instance instance) {
-        boolean isOnANode = nodeAddresses.contains(instance.address());
-        if (!isOnANode && elsewhere.add(probe.service())) {
-            new Story(cluster.timeline())
-                    .warn("Service " + probe.service() + " has the address " + instance.address()
-                            + ", which is not that of a node. Nonet sends nothing there.");
-        }
-        return isOnANode;
-    }
-
-    private Optional<Integer> port(NomadClient nomad, Instance instance, String port) {
-        if (port.isEmpty() || port.matches("\\d{1,4}|[1-5]\\d{4}")) {
-            return Optional.of(port.isEmpty() ? instance.port() : Integer.parseInt(port));
-        }
-        try {
-            return Optional.ofNullable(ports.computeIfAbsent(instance.allocation(), nomad.allocations()::ports)
-                    .get(port));
-        } catch (ClientException e) {
-            // The next request asks again.
-            return Optional.empty();
-        }
-    }
-
-    private Discovery follow(Lookup lookup) {
-        List<ServiceBlock> checked = jobs.groups().stream()
-                .flatMap(group -> group.services().stream())
-                .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
-                .toList();
-        Discovery discovery = lookup.inNomad()
-                ? new NomadDiscovery(nomadOf(lookup.service()), lookup.service(), id -> checked.stream()
-                        .anyMatch(service -> service.hasId(id)))
-                : new ConsulDiscovery(cluster, lookup.service(), isDisturbed);
-        closers.push(discovery::close);
-        return discovery;
-    }
-
-    /** A client in the namespace of the service's job. */
-    private NomadClient nomadOf(String service) {
-        return jobs.groups().stream()
-                .filter(group -> group.provides(service))
-                .findFirst()
-                .map(group -> jobs.of(group).running.nomad())
-                .orElseThrow();
+        connectors.remove(probe);
+        Optional.ofNullable(senders.remove(probe)).ifPresent(Sender::close);
     }
 
     /** Stops everything, even if something fails to stop. */
     @Override
     public void close() {
-        traffic.values().forEach(clients -> closers.push(clients::close));
-        traffic.clear();
+        senders.values().forEach(clients -> closers.push(clients::close));
+        kept.values().forEach(clients -> closers.push(clients::close));
+        senders.clear();
+        kept.clear();
         closeRest();
     }
 

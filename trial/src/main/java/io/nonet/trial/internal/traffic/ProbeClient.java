@@ -40,7 +40,7 @@ import okhttp3.Response;
  * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
  * are for the names of its real cluster. Safe for use by several threads.
  */
-final class ProbeClient implements ServiceTraffic.Client {
+final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector {
 
     private static final int LONGEST_BODY = 200;
     private static final int MOST_REDIRECTS = 5;
@@ -93,24 +93,26 @@ final class ProbeClient implements ServiceTraffic.Client {
         return switch (call.protocol()) {
             case HTTP -> call.method().toLowerCase(Locale.ROOT);
             case GRPC -> "grpc-health";
-            case TCP -> "connect";
+            case TCP, WRITES -> "connect";
         };
     }
 
     @Override
     public Answered request(long start) {
-        Optional<Target> target = nextTarget.get();
+        return request(nextTarget.get(), start);
+    }
+
+    /** @param target empty if no instance is listed */
+    Answered request(Optional<Target> target, long start) {
         if (target.isEmpty()) {
-            return new Answered("nobody", start, Duration.ZERO, "", Optional.of(Requests.NO_INSTANCE));
+            return Requests.withoutInstance(start);
         }
         String body = "";
         Optional<String> error = Optional.empty();
         try {
             body = send(target.get());
-        } catch (BadAnswer e) {
-            error = Optional.ofNullable(e.getMessage());
         } catch (IOException e) {
-            error = Optional.of(Relay.reason(e));
+            error = Optional.of(reason(e));
         }
         return new Answered(
                 target.get().toString(),
@@ -129,26 +131,58 @@ final class ProbeClient implements ServiceTraffic.Client {
                 return "";
             }
         }
-        // A pool of its own: another client would share an HTTP/2 connection, and lose it when this one is done.
-        OkHttpClient client = http.newBuilder()
-                .connectionPool(new ConnectionPool())
-                .dns(name -> List.of(target.socketAddress().getAddress()))
-                .build();
-        HttpUrl root = new HttpUrl.Builder()
-                .scheme(call.tls() ? "https" : "http")
-                .host(call.serverName().isEmpty() ? target.address() : call.serverName())
-                .port(target.port())
-                .build();
-        try {
+        try (HttpConnection connection = new HttpConnection(target)) {
+            return connection.send("close");
+        }
+    }
+
+    @Override
+    public KeptClients.Connection connect(Target target) {
+        return new HttpConnection(target);
+    }
+
+    @Override
+    public String reason(IOException e) {
+        return e instanceof BadAnswer ? requireNonNullElse(e.getMessage(), "") : Relay.reason(e);
+    }
+
+    private final class HttpConnection implements KeptClients.Connection {
+        private final OkHttpClient client;
+        private final HttpUrl root;
+
+        HttpConnection(Target target) {
+            // A pool of its own: another client would share an HTTP/2 connection, and lose it when this one is done.
+            this.client = http.newBuilder()
+                    .connectionPool(new ConnectionPool())
+                    .dns(name -> List.of(target.socketAddress().getAddress()))
+                    .build();
+            this.root = new HttpUrl.Builder()
+                    .scheme(call.tls() ? "https" : "http")
+                    .host(call.serverName().isEmpty() ? target.address() : call.serverName())
+                    .port(target.port())
+                    .build();
+        }
+
+        /** @param afterwards the value of the header {@code Connection} */
+        String send(String afterwards) throws IOException {
             return call.protocol() == ServiceProbe.Protocol.GRPC
                     ? askHealth(client, root)
-                    : ask(client, httpRequest(root), MOST_REDIRECTS);
-        } finally {
+                    : ProbeClient.this.ask(client, httpRequest(root, afterwards), MOST_REDIRECTS);
+        }
+
+        @Override
+        public boolean ask() throws IOException {
+            send("keep-alive");
+            return client.connectionPool().connectionCount() > 0;
+        }
+
+        @Override
+        public void close() {
             client.connectionPool().evictAll();
         }
     }
 
-    private Request httpRequest(HttpUrl root) {
+    private Request httpRequest(HttpUrl root, String afterwards) {
         Headers.Builder headers = new Headers.Builder();
         call.headers().get().forEach((name, values) -> values.forEach(value -> headers.addUnsafeNonAscii(name, value)));
         if (!call.body().get().isEmpty() && headers.get("Content-Type") == null) {
@@ -160,7 +194,7 @@ final class ProbeClient implements ServiceTraffic.Client {
                 && (!call.body().get().isEmpty() || call.method().matches("POST|PUT|PATCH"));
         return new Request.Builder()
                 .url(root.toString().replaceFirst("/$", "") + call.path())
-                .headers(headers.set("Connection", "close").build())
+                .headers(headers.set("Connection", afterwards).build())
                 .method(
                         call.method(),
                         hasBody ? RequestBody.create(call.body().get().getBytes(UTF_8)) : null)

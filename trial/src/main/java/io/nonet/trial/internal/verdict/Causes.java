@@ -23,6 +23,7 @@ public final class Causes {
     private static final Pattern PORT_TAKEN =
             Pattern.compile("(?i)address (already )?in use|port is already allocated|EADDRINUSE");
     private static final int LONGEST_OUTPUT = 200;
+    private static final Duration LONG_SPLAY = Duration.ofSeconds(60);
 
     public final List<Finding> findings = new ArrayList<>();
     public final List<Advice> advice = new ArrayList<>();
@@ -64,6 +65,7 @@ public final class Causes {
                                 "template-restart",
                                 "A template with env = true can only restart task " + task
                                         + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
+                splay(task);
             }
             changeMode(
                     task,
@@ -71,6 +73,29 @@ public final class Causes {
                     "Let the task reload the file on a signal; use the signal that its program reloads on. If it cannot, set a"
                             + " splay much longer than a restart, such as splay = \"60s\", so that instances rarely restart together.");
         });
+    }
+
+    /** Each instance waits for a random part of it, so they rarely restart together. */
+    private void splay(String task) {
+        templatesOf(task)
+                .filter(template ->
+                        template.isEnvironment() && template.changeMode().equals("restart"))
+                .filter(template ->
+                        !template.calls().isEmpty() && template.longestDelay().compareTo(LONG_SPLAY) < 0)
+                .filter(any -> group.count() > 1)
+                .forEach(template -> advice.add(new Advice(
+                        "splay",
+                        "Let each instance wait for a random time before it restarts, so that the others go on. Requests to the one that restarts still fail."
+                                + Phrases.line(template.origin()),
+                        """
+                        group "%s" {
+                          task "%s" {
+                            template {
+                              destination = "%s"
+                              splay       = "%ds"
+                            }
+                          }
+                        }""".formatted(group.name(), task, template.destination(), LONG_SPLAY.toSeconds()))));
     }
 
     private void restartsByChecks() {

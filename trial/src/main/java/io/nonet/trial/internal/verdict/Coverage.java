@@ -27,6 +27,10 @@ record Coverage(List<String> asked, List<String> notChecked) {
                 .toList();
         List<String> asked =
                 new ArrayList<>(own.stream().map(ServiceProbe::toString).toList());
+        round.traffic().stream()
+                .filter(some -> own.contains(some.probe()) && !some.kept().isEmpty())
+                .forEach(some -> asked.add(
+                        "connections that stay open to service " + some.probe().service()));
         List<String> notChecked = new ArrayList<>(job.substitutes().notChecked());
         groups.stream()
                 .flatMap(group -> group.services().stream().map(ServiceBlock::name))

@@ -10,8 +10,11 @@ import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.Trait;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What one group had to do with its job's verdict, and what to change in it.
@@ -33,9 +36,11 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
             }
         }
+        cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
         DataLoss loss = DataLoss.of(seen.disks());
         causes.lostData(loss, wasStopped);
+        causes.advice.addAll(new GroupData(round, seen).advice());
         boolean onlyTheCheckFailed = checkFailed
                 && !hasSuffered
                 && causes.findings.isEmpty()
@@ -52,13 +57,40 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 : JobAdvice.of(symptoms(), seen.group());
         // More instances would be on the same host.
         boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
-        return all.stream()
-                .filter(change -> !isPinned || !Set.of("count", "spread").contains(change.stanza()))
+        Optional<Advice> longerDelay = cutOff().stream()
+                .max(Comparator.comparing(SlowAnswers::answer))
+                .map(slow -> slow.longerDelay(seen.group()));
+        return Stream.concat(
+                        longerDelay.stream(),
+                        all.stream()
+                                .filter(change -> longerDelay.isEmpty()
+                                        || !change.stanza().equals("shutdown_delay"))
+                                .filter(change ->
+                                        !isPinned || !Set.of("count", "spread").contains(change.stanza())))
                 .toList();
     }
 
     List<Advice> adviceToASurvivor() {
-        return traffic().isEmpty() ? List.of() : JobAdvice.forSurvivor(round.impact(), seen.group());
+        boolean noneFailed = !traffic().isEmpty()
+                && traffic().stream().allMatch(some -> some.requests().failed().isEmpty());
+        return noneFailed ? JobAdvice.forSurvivor(round.impact(), seen.group(), instances()) : List.of();
+    }
+
+    private int instances() {
+        return seen.group().services().stream()
+                .mapToInt(service -> round.instances(service.name()))
+                .min()
+                .orElse(0);
+    }
+
+    /** Those of its slow services whose requests a stop has cut off, although other instances went on. */
+    private List<SlowAnswers> cutOff() {
+        return traffic().stream()
+                .filter(some -> hasSuffered && round.impact().stopsInstances() && round.instances(some.probe()) > 1)
+                .flatMap(some -> SlowAnswers.of(some.requests()).stream())
+                .filter(slow -> slow.cutOff().isPresent()
+                        && seen.group().shutdownDelay().compareTo(slow.answer()) <= 0)
+                .toList();
     }
 
     private Symptoms symptoms() {
@@ -72,10 +104,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 hasSuffered ? failed : 0,
                 hasSuffered && round.downFor(seen).compareTo(round.limits().oneLostRequest()) > 0,
                 job.unhealthy().isEmpty(),
-                seen.group().services().stream()
-                        .mapToInt(service -> round.instances(service.name()))
-                        .min()
-                        .orElse(0),
+                instances(),
                 seen.before().stream().map(Allocation::nodeName).distinct().count() == 1,
                 JobAdvice.killedTask(seen.seen()),
                 mayHaveTwin());
@@ -87,6 +116,9 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 && traffic().stream()
                         .noneMatch(some -> some.probe().isChosen()
                                 && !some.probe().call().method().matches("GET|HEAD"))
+                && traffic().stream()
+                        .allMatch(some ->
+                                some.writes().isEmpty() && some.noWrites().isEmpty())
                 && !seen.disks().wroteData()
                 && !checkFailed
                 && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());

@@ -107,6 +107,10 @@ public final class RoundJudge {
                 advice.addAll(causes.advice);
             }
             advice.addAll(hasFailed ? diagnosis.advice() : diagnosis.adviceToASurvivor());
+            Downtime.of(round, seen).filter(any -> isSingle(seen.group())).ifPresent(downtime -> {
+                findings.add(downtime.note());
+                advice.addAll(suffered.contains(seen.group()) ? downtime.advice() : List.of());
+            });
         }
         if (impact.has(Trait.TAKES_CLIENT_AWAY)) {
             job.groups().forEach(this::notePinned);
@@ -177,9 +181,7 @@ public final class RoundJudge {
                             + failures);
         }
         // No trouble elsewhere explains that an instance leaves its data behind.
-        boolean lostData = findings.stream()
-                .anyMatch(finding ->
-                        finding.id().equals(DataLoss.ID) && finding.kind().equals(Finding.FAILURE));
+        boolean lostData = findings.stream().anyMatch(GroupData::isLoss);
         if (Findings.anyFailure(findings)
                 && (round.trouble().isEmpty() || (lostData && impact.kind() != Kind.INDIRECT))) {
             return new Ruling(Verdict.FAILED, failures);
@@ -204,6 +206,16 @@ public final class RoundJudge {
         if (coverage.asked().isEmpty()) {
             boolean hasService =
                     groups().flatMap(group -> group.services().stream()).anyMatch(ServiceProbe::canAsk);
+            if (round.jobs().size() > 1
+                    && !job.substitutes().standIns()
+                    && job.groups().stream()
+                            .anyMatch(seen -> seen.group().services().isEmpty() && !seen.wasSpared())) {
+                findings.add(
+                        Findings.note(
+                                Findings.WORK_NOT_CHECKED,
+                                "Job " + job.id()
+                                        + " works without a service, so no request to another job shows that it loses nothing."));
+            }
             return inconclusive(
                     Finding.NOT_CHECKED,
                     "The job came back, not checked: nothing was asked of it, and nothing checked its work. Check it with "
@@ -228,6 +240,10 @@ public final class RoundJudge {
         ServiceProbe probe = some.probe();
         List<Group> groups = groups().filter(probe::reaches).toList();
         List<Finding> found = new ArrayList<>();
+        some.noWrites()
+                .ifPresent(why -> findings.add(
+                        Findings.note("no-writes", "Service " + probe.service() + " got no writes: " + why + ".")));
+        KeptConnections.note(some).ifPresent(findings::add);
         some.stillFailing()
                 .ifPresent(words -> found.add(Findings.failure("not-back", "Requests do not succeed again. " + words)));
         if (impact.kind() == Kind.OUTAGE) {
@@ -249,6 +265,10 @@ public final class RoundJudge {
         findings.addAll(found);
         if (!found.isEmpty()) {
             suffered.addAll(groups);
+        } else if (impact.stopsInstances() && some.requests().failed().isEmpty()) {
+            SlowAnswers.of(some.requests()).ifPresent(slow -> job.groups().stream()
+                    .filter(seen -> !seen.wasSpared() && probe.reaches(seen.group()))
+                    .forEach(seen -> slow.tooFew(seen.group()).ifPresent(findings::add)));
         }
     }
 
@@ -303,6 +323,7 @@ public final class RoundJudge {
             if (down.compareTo(limits.acceptableOutage()) > 0) {
                 findings.add(Findings.failure(
                         "outage", group + " was down for " + Phrases.seconds(down) + limits.tooLong(), down));
+                suffered.add(group);
             }
         }
         // A replacement may heal it, but not before all tasks of the instance have been stopped and have lost their
@@ -322,8 +343,19 @@ public final class RoundJudge {
                     Findings.note("not-hit", "This shows little about " + group + ": none of its instances was hit."));
         }
         boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
-        findings.addAll(DataLoss.of(seen.disks()).findings(group, checkPassed));
+        findings.addAll(new GroupData(round, seen).findings(checkPassed));
+        noteIgnoredSignals(seen);
         seen.copies().filter(copies -> !copies.longest().isZero()).ifPresent(copies -> noteCopies(group, copies));
+    }
+
+    private void noteIgnoredSignals(GroupRecord seen) {
+        Group group = seen.group();
+        for (String task : new TaskEvents(group, seen.before(), seen.seen()).killedAfterTimeout()) {
+            findings.add(Findings.note(
+                    "ignored-stop-signal",
+                    "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. The usual cause is a shell that starts the program without exec, and so keeps the signal from it."
+                            .formatted(task, group, Phrases.seconds(group.killTimeout(task)))));
+        }
     }
 
     private void noteCopies(Group group, GroupRecord.Copies copies) {
@@ -396,11 +428,7 @@ public final class RoundJudge {
     private Single single(GroupRecord seen) {
         boolean cameBack =
                 answer(round.trafficOf(seen.group())) && (job.unhealthy().isEmpty() || seen.hasHealthy());
-        return new Single(
-                seen.group().name(),
-                round.downFor(seen),
-                cameBack,
-                DataLoss.of(seen.disks()).withData());
+        return new Single(seen.group().name(), round.downFor(seen), cameBack, new GroupData(round, seen).isKept());
     }
 
     private Optional<Duration> backAfter() {

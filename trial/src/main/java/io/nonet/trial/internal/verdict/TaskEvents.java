@@ -6,13 +6,17 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** What has happened to the tasks of a group since a disturbance began, in the order of time. */
@@ -73,6 +77,33 @@ public final class TaskEvents {
 
     private static boolean isKill(Event event) {
         return event.type().equals("Signaling") && event.details().containsValue("SIGKILL");
+    }
+
+    /** All of them. */
+    List<Happened> all() {
+        return List.copyOf(events);
+    }
+
+    /** The names of the tasks that Nomad told to stop, and killed when their {@code kill_timeout} was over. */
+    Set<String> killedAfterTimeout() {
+        Set<String> killed = new TreeSet<>();
+        Map<String, Instant> told = new HashMap<>();
+        for (Happened one : events) {
+            Event event = one.event();
+            Instant time = requireNonNullElse(event.time(), Instant.EPOCH);
+            String task = one.allocation().id() + one.task();
+            if (Set.of("Killing", "Restart Signaled").contains(event.type())) {
+                told.putIfAbsent(task, time);
+            } else if (one.isExit()) {
+                Instant since = requireNonNullElse(told.remove(task), time);
+                boolean bySigkill = "9".equals(event.details().get("signal"))
+                        || "137".equals(event.details().get("exit_code"));
+                if (bySigkill && Duration.between(since, time).compareTo(group.killTimeout(one.task())) >= 0) {
+                    killed.add(one.task());
+                }
+            }
+        }
+        return killed;
     }
 
     /** The restarts whose message has these words. */

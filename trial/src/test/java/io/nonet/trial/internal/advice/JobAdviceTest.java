@@ -70,14 +70,16 @@ class JobAdviceTest {
 
     @Test
     void advisesShutdownDelayToASurvivor() {
-        assertThat(JobAdvice.forSurvivor(impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
+        assertThat(JobAdvice.forSurvivor(
+                        impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2))
                 .extracting(Advice::stanza)
                 .containsExactly("shutdown_delay");
         assertThat(JobAdvice.forSurvivor(
                         impact(Disturbance.DRAINED_CLIENT),
-                        TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD)))
+                        TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD),
+                        2))
                 .isEmpty();
-        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD)))
+        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2))
                 .isEmpty();
     }
 

@@ -7,6 +7,7 @@ import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class RequestsTest {
     private static final Limits A_MINUTE =
-            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)));
+            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of());
     private static final int PER_SECOND = 50;
     private static final long STEP = 1_000_000_000 / PER_SECOND;
 
@@ -57,7 +58,7 @@ class RequestsTest {
 
     @Test
     void aLongRequestTimeoutAcceptsNoOutage() {
-        Limits patient = new Limits(Duration.ofSeconds(30), Duration.ZERO, Optional.empty());
+        Limits patient = Limits.DEFAULT.withRequestTimeout(Duration.ofSeconds(30));
 
         assertThat(ids(requests(i -> i < 10 * PER_SECOND), Kind.CRASH, 1, patient))
                 .containsExactly("outage");

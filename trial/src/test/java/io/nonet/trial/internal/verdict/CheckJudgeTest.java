@@ -8,6 +8,7 @@ import io.nonet.trial.internal.round.Limits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,8 @@ class CheckJudgeTest {
         Limits limits = new Limits(
                 Duration.ofSeconds(3),
                 Duration.ZERO,
-                Optional.ofNullable(maxOutage).map(Duration::ofSeconds));
+                Optional.ofNullable(maxOutage).map(Duration::ofSeconds),
+                Set.of());
 
         List<Finding> findings = CheckJudge.judge(runs(0, during), runs(during.length(), after), mayFail, limits);
 

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -105,11 +106,16 @@ class RoundJudgeTest {
         return new RoundRecord(
                 "drained-client",
                 Impact.of(Kind.GRACEFUL, Trait.DRAINS),
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1))),
+                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of()),
                 "drained",
                 Optional.empty(),
                 Optional.empty(),
-                List.of(new RoundRecord.Traffic(new Requests(probe, requests, 0, 60 * SECOND), Optional.empty())),
+                List.of(new RoundRecord.Traffic(
+                        new Requests(probe, requests, 0, 60 * SECOND),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty())),
                 Map.of(),
                 List.of(new JobRecord(
                         job.id(),
@@ -120,6 +126,7 @@ class RoundJudgeTest {
                         Optional.empty(),
                         Duration.ZERO,
                         List.of(),
-                        groups)));
+                        groups)),
+                Optional.empty());
     }
 }

@@ -1,0 +1,38 @@
+package io.nonet.trial.internal.round;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What became of the numbered records that Nonet wrote to a service.
+ *
+ * @param task that runs the server
+ * @param acknowledged in this round and the earlier ones, without those that were found lost before
+ * @param notRead why they could not be read back; empty if they were
+ * @param looksLikeACache whether the server is set up to drop its data
+ */
+public record Writes(
+        String task,
+        int acknowledged,
+        int lost,
+        Optional<String> notRead,
+        Optional<Weakness> weakness,
+        boolean looksLikeACache) {
+
+    /**
+     * A setting with which a server loses acknowledged writes in a crash, although its disk is kept.
+     *
+     * @param setting such as {@code appendonly = no}
+     * @param arguments for the server's command line, which mend it
+     */
+    public record Weakness(String setting, List<String> arguments) {
+        public Weakness {
+            arguments = List.copyOf(arguments);
+        }
+    }
+
+    /** Whether they show that the server has its data; empty if they show nothing. */
+    public Optional<Boolean> areAllThere() {
+        return notRead.isPresent() || acknowledged == 0 ? Optional.empty() : Optional.of(lost == 0);
+    }
+}

@@ -1,0 +1,134 @@
+package io.nonet.trial.internal.traffic;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.Lookup;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.junit.Story;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.traffic.Discovery.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Finds the healthy instances of the jobs' services, as a client does. */
+final class Targets {
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final Predicate<String> isDisturbed;
+    private final Consumer<Runnable> closers;
+    private final Set<String> nodeAddresses;
+    /** The services that have other addresses. */
+    private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
+
+    private final Map<Lookup, Discovery> discoveries = new ConcurrentHashMap<>();
+    /** By allocation and label. */
+    private final Map<String, Map<String, Integer>> ports = new ConcurrentHashMap<>();
+
+    /**
+     * Follows no service yet.
+     *
+     * @param isDisturbed whether a disturbance aims at the node of this name
+     * @param closers gets what must be stopped at the end
+     */
+    Targets(Cluster cluster, TrialJobs jobs, Predicate<String> isDisturbed, Consumer<Runnable> closers) {
+        this.cluster = cluster;
+        this.jobs = jobs;
+        this.isDisturbed = isDisturbed;
+        this.closers = closers;
+        this.nodeAddresses = cluster.machines().stream().map(Machine::address).collect(Collectors.toSet());
+    }
+
+    /** The instances that get a probe, whenever it is asked. */
+    Supplier<List<Instance>> instances(ServiceProbe probe) {
+        Discovery discovery = discoveries.computeIfAbsent(probe.lookup(), this::follow);
+        Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
+        return () -> discovery.now().stream()
+                .filter(instance -> isOwn.computeIfAbsent(
+                        instance.id(), id -> probe.registrations().stream().anyMatch(block -> block.hasId(id))))
+                .filter(instance -> isOnANode(probe, instance))
+                .toList();
+    }
+
+    /**
+     * Their addresses.
+     *
+     * @param port a label or a number; empty for the service's own
+     */
+    Supplier<List<Target>> listed(ServiceProbe probe, String port) {
+        Supplier<List<Instance>> instances = instances(probe);
+        NomadClient nomad = nomadOf(probe.service());
+        return () -> instances.get().stream()
+                .flatMap(instance -> port(nomad, instance, port).stream()
+                        .map(number -> new Target(instance.node(), instance.address(), number)))
+                .toList();
+    }
+
+    /** One after the other of those that are listed. */
+    static Supplier<Optional<Target>> inTurn(Supplier<List<Target>> listed) {
+        AtomicLong turn = new AtomicLong();
+        return () -> {
+            List<Target> targets = listed.get();
+            return targets.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(targets.get((int) (turn.getAndIncrement() % targets.size())));
+        };
+    }
+
+    /** A job may register any address, such as that of a real server. Nonet sends nothing there. */
+    private boolean isOnANode(ServiceProbe probe, Instance instance) {
+        boolean isOnANode = nodeAddresses.contains(instance.address());
+        if (!isOnANode && elsewhere.add(probe.service())) {
+            new Story(cluster.timeline())
+                    .warn("Service " + probe.service() + " has the address " + instance.address()
+                            + ", which is not that of a node. Nonet sends nothing there.");
+        }
+        return isOnANode;
+    }
+
+    private Optional<Integer> port(NomadClient nomad, Instance instance, String port) {
+        if (port.isEmpty() || port.matches("\\d{1,4}|[1-5]\\d{4}")) {
+            return Optional.of(port.isEmpty() ? instance.port() : Integer.parseInt(port));
+        }
+        try {
+            return Optional.ofNullable(ports.computeIfAbsent(instance.allocation(), nomad.allocations()::ports)
+                    .get(port));
+        } catch (ClientException e) {
+            // The next request asks again.
+            return Optional.empty();
+        }
+    }
+
+    private Discovery follow(Lookup lookup) {
+        List<ServiceBlock> checked = jobs.groups().stream()
+                .flatMap(group -> group.services().stream())
+                .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
+                .toList();
+        Discovery discovery = lookup.inNomad()
+                ? new NomadDiscovery(nomadOf(lookup.service()), lookup.service(), id -> checked.stream()
+                        .anyMatch(service -> service.hasId(id)))
+                : new ConsulDiscovery(cluster, lookup.service(), isDisturbed);
+
+        closers.accept(discovery::close);
+        return discovery;
+    }
+
+    /** A client in the namespace of the service's job. */
+    NomadClient nomadOf(String service) {
+        return jobs.groups().stream()
+                .filter(group -> group.provides(service))
+                .findFirst()
+                .map(group -> jobs.of(group).running.nomad())
+                .orElseThrow();
+    }
+}
