@@ -152,9 +152,9 @@ final class Downtime {
     Finding note() {
         return Findings.note(
                 "downtime",
-                "Why " + group + " was down so long: "
+                "The outage of " + group + " had "
                         + named().stream()
-                                .map(phase -> "for " + Phrases.seconds(of(phase)) + " " + words(phase))
+                                .map(phase -> Phrases.seconds(of(phase)) + " in which " + words(phase))
                                 .collect(Collectors.joining("; "))
                         + ".",
                 down.longest());

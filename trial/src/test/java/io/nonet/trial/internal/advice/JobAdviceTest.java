@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JobAdviceTest {
@@ -66,6 +67,16 @@ class JobAdviceTest {
         String json = group == null ? CHECKED : CHECKED + "," + group;
         assertThat(of(symptoms, job(json), NOMAD).stream().map(Advice::stanza).toList())
                 .isEqualTo(stanzas == null ? List.of() : List.of(stanzas));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DRAINED_CLIENT", "ROLLING_UPDATE"})
+    void aGentlerStopIsNoAdviceForASingleInstance(Disturbance disturbance) {
+        Symptoms down = new Symptoms(impact(disturbance), 90, true, true, 1, true, Optional.of("web"), false);
+        JobSpec unchecked = job("'Services':[{'Name':'web','PortLabel':'http'}]");
+
+        assertThat(JobAdvice.of(down, TestingGroups.of(unchecked, 1, NOMAD))).isEmpty();
+        assertThat(JobAdvice.forSurvivor(impact(disturbance), TestingGroups.of(unchecked, 1, NOMAD), 1)).isEmpty();
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.nonet.trial.internal.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.scenarios.workload.Answered;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PaceTest {
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2", "100, 8"})
+    void asksNoMoreAtOnceThanAnInstanceHasWorkers(int workers, int atOnce) {
+        AtomicInteger asked = new AtomicInteger();
+
+        // The first of these comes alone; the others wait for a worker.
+        Optional<Pace> pace = Pace.measure(after(4000), limit -> after(4000 * (1 + Math.max(0, asked.getAndIncrement() - 1) / workers)));
+
+        assertThat(pace).contains(new Pace(Duration.ofSeconds(4), atOnce));
+    }
+
+    @Test
+    void aServiceThatOnlyWakesUpSlowlyIsNotSlow() {
+        assertThat(Pace.measure(after(4000), limit -> after(20))).isEmpty();
+    }
+
+    private static Answered after(long millis) {
+        return new Answered("a", 0, Duration.ofMillis(millis), "", Optional.empty());
+    }
+}

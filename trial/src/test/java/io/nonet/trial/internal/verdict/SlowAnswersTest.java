@@ -1,0 +1,49 @@
+package io.nonet.trial.internal.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.TestingGroups;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SlowAnswersTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final Duration ANSWER = Duration.ofSeconds(8);
+
+    @ParameterizedTest
+    @CsvSource({"8, 0, true", "8, 5, true", "8, 9, false", "1, 0, false", "2, 0, false"})
+    void aYesNeedsRequestsUnderWayOrADelayThatOutlastsThem(int secondsApart, int delay, boolean isTooFew) {
+        SlowAnswers slow = SlowAnswers.of(requests(secondsApart, ANSWER)).orElseThrow();
+
+        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND)).isPresent())
+                .isEqualTo(isTooFew);
+    }
+
+    @Test
+    void aQuickServiceIsNotSlow() {
+        assertThat(SlowAnswers.of(requests(1, Duration.ofMillis(400)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, connection refused or closed, true", "3, connection refused or closed, false", "19000, timeout, false"})
+    void onlyARequestThatBrokeOffLateWasCutOff(int millis, String error, boolean isCutOff) {
+        Requests good = requests(1, ANSWER);
+        Answered failed = new Answered("a", SECOND, Duration.ofMillis(millis), "", Optional.of(error));
+        Requests all = Requests.of(good.probe(), Stream.concat(good.all().stream(), Stream.of(failed)), 0, good.to());
+
+        assertThat(SlowAnswers.of(all).orElseThrow().cutOff().isPresent()).isEqualTo(isCutOff);
+    }
+
+    private static Requests requests(int secondsApart, Duration answer) {
+        Stream<Answered> all = IntStream.range(0, 60 / secondsApart)
+                .mapToObj(i -> new Answered("a", i * secondsApart * SECOND, answer, "", Optional.empty()));
+        return Requests.of(TestingGroups.probe("{'Type':'http'}"), all, 0, 60 * SECOND);
+    }
+}
