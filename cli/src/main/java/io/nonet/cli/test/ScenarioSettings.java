@@ -88,7 +88,7 @@ public final class ScenarioSettings extends CommandOptions {
             names = "--volume-on",
             paramLabel = "NAME=WHERE",
             description =
-                    "Which clients have a volume: each (a copy of its own), one, or shared (as with NFS). Repeatable. Default: each, and shared for a CSI volume.")
+                    "Which clients have a volume: each (a copy of its own), one, or shared (as with NFS). Repeatable. Default: one for a host volume that a single instance of a service writes to, shared for a CSI volume, else each.")
     private Map<String, String> sharing = new LinkedHashMap<>();
 
     @Option(

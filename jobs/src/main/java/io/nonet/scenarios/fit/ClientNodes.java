@@ -1,8 +1,11 @@
 package io.nonet.scenarios.fit;
 
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.VolumeHomes;
+import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeGroup;
@@ -78,20 +81,35 @@ final class ClientNodes {
                 : name);
     }
 
-    /** @throws TopologyException if Nomad would refuse a value that a job asks for */
-    Topology topology() {
+    /**
+     * The topology, in which the volume of a single instance is on one client unless the user has said where.
+     *
+     * @throws TopologyException if Nomad would refuse a value that a job asks for
+     */
+    Topology topology(List<AdaptedJob> jobs) {
+        return withHomes(VolumeHomes.choose(
+                withHomes(Map.of()),
+                jobs.stream().map(job -> JobModel.of(job.spec())).toList(),
+                name -> jobs.stream()
+                        .noneMatch(job -> job.file().needs().sharing().containsKey(name)),
+                (client, name) -> client.client().hostVolumes().stream()
+                        .anyMatch(volume -> volume.name().equals(name))));
+    }
+
+    /** @param homes the only clients of volumes */
+    private Topology withHomes(Map<String, NodeSpec> homes) {
         List<NodeSpec> nodes = new ArrayList<>(base.nodes().stream()
                 .filter(node -> !node.is(Role.NOMAD_CLIENT))
                 .toList());
         IntStream.range(0, clients.size())
-                .mapToObj(this::node)
+                .mapToObj(number -> node(number, homes))
                 .sorted(Comparator.comparing((NodeSpec node) -> node.name().length())
                         .thenComparing(NodeSpec::name))
                 .forEach(nodes::add);
         return base.toBuilder().datacenter(datacenter).nodes(nodes).build();
     }
 
-    private NodeSpec node(int number) {
+    private NodeSpec node(int number, Map<String, NodeSpec> homes) {
         Client client = clients.get(number);
         NodeGroup node = NodeGroup.named("client")
                 .names(List.of(names.get(number)))
@@ -108,6 +126,11 @@ final class ClientNodes {
                     .forEach(name -> volumes.put(
                             name, Mounts.folder(name, demand.job.file().needs().sharingOf(name) == Sharing.SHARED)));
         }
+        homes.forEach((name, home) -> {
+            if (!home.name().equals(names.get(number))) {
+                volumes.remove(name);
+            }
+        });
         volumes.forEach(node::hostVolume);
         announced(client, Demand::megahertz).ifPresent(node::cpu);
         announced(client, Demand::megabytes).ifPresent(node::memory);

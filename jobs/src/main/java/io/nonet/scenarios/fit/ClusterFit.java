@@ -81,7 +81,7 @@ public final class ClusterFit {
         }
         Topology topology = base;
         try {
-            topology = withRegionAndApi(new ClientNodes(base, clients, allowsPrivileged).topology(), jobs);
+            topology = withRegionAndApi(new ClientNodes(base, clients, allowsPrivileged).topology(jobs), jobs);
         } catch (TopologyException e) {
             unmet.add("no cluster can have what is asked for: " + e.getMessage());
         }

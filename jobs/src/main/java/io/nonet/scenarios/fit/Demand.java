@@ -3,25 +3,19 @@ package io.nonet.scenarios.fit;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.PlacementRules;
-import io.nonet.jobs.internal.model.PortBlock;
-import io.nonet.jobs.internal.model.ProxyBlock;
-import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
+import io.nonet.jobs.internal.placement.GroupClaim;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What one group of a job asks of its clients. */
@@ -31,10 +25,6 @@ final class Demand {
 
     private static final Pattern META = Pattern.compile("meta(?:\\.[A-Za-z_][\\w-]*+)++");
     private static final Pattern READS_META = Pattern.compile("\\$\\{(" + META + ")}");
-    /** Nomad's defaults for a task. */
-    private static final int USUAL_MHZ = 100;
-
-    private static final int USUAL_MB = 300;
 
     final AdaptedJob job;
     final GroupBlock group;
@@ -43,6 +33,7 @@ final class Demand {
     final Map<String, List<String>> varied = new TreeMap<>();
 
     private final JobModel ofJob;
+    private final GroupClaim claim;
     private final Machines machines;
 
     /** @param machines whose attributes are not for it to choose */
@@ -51,6 +42,7 @@ final class Demand {
         this.job = job;
         this.group = group;
         this.ofJob = JobModel.of(job.spec());
+        this.claim = new GroupClaim(ofJob, group);
         this.constraints = new ArrayList<>(Constraint.onClients(group));
         group.hostVolumes().stream()
                 .filter(name -> job.file().needs().sharingOf(name) == Sharing.ONE)
@@ -107,19 +99,8 @@ final class Demand {
                 .toList();
     }
 
-    private Stream<PortBlock> ports() {
-        return Stream.concat(
-                group.ports().stream(), group.tasks().stream().flatMap(task -> task.resources().ports().stream()));
-    }
-
     List<String> hostNetworks() {
-        return ports().map(PortBlock::hostNetwork)
-                .filter(name -> !name.isEmpty() && !name.equals("default") && !name.contains("${"))
-                .toList();
-    }
-
-    private Set<Integer> staticPorts() {
-        return ports().filter(PortBlock::isStatic).map(PortBlock::number).collect(Collectors.toSet());
+        return claim.hostNetworks();
     }
 
     boolean isEverywhere() {
@@ -140,7 +121,7 @@ final class Demand {
         if (isEverywhere()) {
             return 1;
         }
-        int perClient = !staticPorts().isEmpty()
+        int perClient = !claim.staticPorts().isEmpty()
                         || distinct(Constraint.DISTINCT_HOSTS).findAny().isPresent()
                 ? 1
                 : distinct(Constraint.DISTINCT_PROPERTY)
@@ -157,7 +138,7 @@ final class Demand {
                         && !rule.origin().isIn(group.origin()));
         long others = all.stream()
                 .filter(other -> !other.equals(this) && !other.isEverywhere())
-                .filter(other -> !Collections.disjoint(staticPorts(), other.staticPorts())
+                .filter(other -> !Collections.disjoint(claim.staticPorts(), other.claim.staticPorts())
                         || (jobIsApart && other.job.equals(job)))
                 .mapToLong(Demand::count)
                 .sum();
@@ -165,20 +146,11 @@ final class Demand {
     }
 
     long megahertz() {
-        return total(ResourcesBlock::megahertz, USUAL_MHZ);
+        return count() * claim.megahertz();
     }
 
     long megabytes() {
-        return total(ResourcesBlock::megabytes, USUAL_MB);
-    }
-
-    private long total(Function<ResourcesBlock, Optional<Integer>> resource, int usual) {
-        return count()
-                * Stream.concat(
-                                group.tasks().stream().map(TaskBlock::resources),
-                                group.proxies().stream().map(ProxyBlock::resources))
-                        .mapToLong(resources -> resource.apply(resources).orElse(usual))
-                        .sum();
+        return count() * claim.megabytes();
     }
 
     @Override

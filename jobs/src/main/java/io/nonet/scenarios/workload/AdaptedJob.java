@@ -238,6 +238,11 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 && file.needs().dispatch().payload().isEmpty();
     }
 
+    /** Its substitutes, and the host volumes that one client of this topology would have for it. */
+    public Substitutes substitutesOn(Topology topology) {
+        return substitutes.and(VolumeLayout.expected(topology, this).changing(file::withoutSecrets));
+    }
+
     /** All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. */
     public List<String> obstacles(Topology topology) {
         List<String> found = new ArrayList<>(Obstacles.of(this, topology));

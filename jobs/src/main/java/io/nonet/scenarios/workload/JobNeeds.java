@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param hostVolumes folders by the name of a host volume, or by the absolute path that a task binds; the clients get a copy. An empty path makes an empty one, as for those that are not given
  * @param registry where the clients' Docker engines get images
  * @param dispatch meta and payload for a parameterized job
- * @param sharing which clients have a host volume or a bound path; by default each has its own
+ * @param sharing which clients have a host volume or a bound path; by default each has its own, but only one has the host volume of a single instance
  * @param standIns whether stand-ins run in place of the tasks, and placeholders in place of missing values; needs a cluster that is offline
  */
 public record JobNeeds(
@@ -132,7 +132,7 @@ public record JobNeeds(
     }
 
     /**
-     * Adds a host volume. Each client gets a copy of the folder; an empty path makes an empty volume.
+     * Adds a host volume. The clients that have it get a copy of the folder; an empty path makes an empty volume.
      *
      * @throws JobFileException if the folder does not exist
      */
@@ -189,6 +189,7 @@ public record JobNeeds(
                 consulKeys, nomadVariables, hostVolumes, registry, dispatch, sharing, standIns, vault, needs);
     }
 
+    /** What was asked for, or else {@code EACH}; Nonet may then put the host volume of a single instance on one client. */
     public Sharing sharingOf(String name) {
         return sharing.getOrDefault(name, Sharing.EACH);
     }

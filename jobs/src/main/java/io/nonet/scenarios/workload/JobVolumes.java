@@ -1,6 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.FileArchive;
@@ -9,7 +8,6 @@ import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
-import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
 import io.nonet.topology.HostVolume;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,51 +52,81 @@ final class JobVolumes {
     private final JobNeeds needs;
     private final List<GroupBlock> groups;
     private final List<NodeSpec> clients;
-    private final List<String> madeUp = new ArrayList<>();
-    private boolean isConfigured;
+    private final Set<String> names;
+    private final List<String> madePaths = new ArrayList<>();
+    private VolumeLayout layout;
 
-    private JobVolumes(Cluster cluster, JobNeeds needs, JobSpec spec) {
+    private JobVolumes(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
         this.cluster = cluster;
-        this.needs = needs;
-        this.groups = JobModel.of(spec).groups();
+        this.needs = job.file().needs();
+        this.groups = JobModel.of(job.spec()).groups();
         this.clients = cluster.topology().nomadClients();
+        this.names = VolumeLayout.namesOf(job);
+        this.layout = new VolumeLayout(cluster.topology(), job, together, names.isEmpty() ? Map.of() : offered());
     }
 
     /**
      * Makes them, and gives the clients the registry. Restarts the clients if they need that.
      *
-     * @return what is empty since nobody gave it, in words
+     * @param together the jobs that will run with it
      * @throws JobFileException if a folder cannot be read, or the clients cannot have a volume in the way that was asked for
      */
-    static List<String> provide(Cluster cluster, JobNeeds needs, JobSpec spec) {
-        return new JobVolumes(cluster, needs, spec).provide();
+    static JobVolumes provide(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+        JobVolumes volumes = new JobVolumes(cluster, job, together);
+        boolean isConfigured = volumes.provideVolumes();
+        volumes.providePaths();
+        if (isConfigured || volumes.needs.registry().isGiven()) {
+            volumes.restart(volumes.needs.registry());
+        }
+        return volumes;
     }
 
-    private List<String> provide() {
-        Set<String> names = new TreeSet<>(needs.hostVolumes().keySet());
-        for (GroupBlock group : groups) {
-            names.addAll(group.hostVolumes());
+    /** What is empty since nobody gave it, and what is on one client since nobody said where. */
+    Substitutes substitutes() {
+        return layout.substitutes(names).and(Substitutes.of(madePaths));
+    }
+
+    /**
+     * Gives each client the job's volumes that only Nonet has put on one: that client may be full or drained, which only Nomad knows.
+     *
+     * @return whether there were any
+     */
+    boolean widen() {
+        List<String> narrow = groups.stream()
+                .flatMap(group -> group.hostVolumes().stream())
+                .distinct()
+                .filter(layout::mayWiden)
+                .toList();
+        if (narrow.isEmpty()) {
+            return false;
         }
-        names.removeIf(name -> name.isEmpty() || name.startsWith("/"));
-        Map<NodeSpec, Map<String, String>> offered = names.isEmpty() ? Map.of() : offered();
+        for (String name : narrow) {
+            fill(name, configure(name, clients));
+        }
+        restart(JobNeeds.NONE.registry());
+        return true;
+    }
+
+    /** Returns whether the clients have got new settings. */
+    private boolean provideVolumes() {
+        boolean isConfigured = false;
         for (String name : names) {
-            provideVolume(name, foldersOf(name, offered));
+            boolean isThere = layout.isAsNeeded(name);
+            fill(name, isThere ? layout.foldersOf(name) : configure(name, layout.clientsFor(name)));
+            isConfigured |= !isThere;
         }
-        providePaths();
-        if (isConfigured || needs.registry().isGiven()) {
-            ClientRestart.run(cluster, needs.registry());
+        return isConfigured;
+    }
+
+    private void restart(JobNeeds.Registry registry) {
+        ClientRestart.run(cluster, registry);
+        if (!names.isEmpty()) {
+            layout = layout.offering(offered());
         }
-        if (isConfigured) {
-            Map<NodeSpec, Map<String, String>> now = offered();
-            names.stream()
-                    .filter(name -> !isAsAsked(name, foldersOf(name, now)))
-                    .findFirst()
-                    .ifPresent(name -> {
-                        throw new JobFileException("Host volume " + name
-                                + ": the cluster has it on other clients than was asked for; change its topology file");
-                    });
-        }
-        return madeUp;
+        names.stream().filter(name -> !layout.isAsAsked(name)).findFirst().ifPresent(name -> {
+            throw new JobFileException("Host volume " + name
+                    + ": the cluster has it on other clients than was asked for; change its topology file");
+        });
     }
 
     private Map<NodeSpec, Map<String, String>> offered() {
@@ -110,50 +137,13 @@ final class JobVolumes {
         return offered;
     }
 
-    private static Map<NodeSpec, String> foldersOf(String name, Map<NodeSpec, Map<String, String>> offered) {
-        Map<NodeSpec, String> folders = new LinkedHashMap<>();
-        offered.forEach((client, volumes) ->
-                Optional.ofNullable(volumes.get(name)).ifPresent(path -> folders.put(client, path)));
-        return folders;
+    private void fill(String name, Map<NodeSpec, String> folders) {
+        Optional.ofNullable(needs.hostVolumes().get(name)).ifPresent(given -> copy(given, folders));
     }
 
-    private boolean isAsAsked(String name, Map<NodeSpec, String> folders) {
-        boolean isShared = folders.values().stream().allMatch(path -> path.startsWith(HostVolume.SHARED));
-        return !folders.isEmpty()
-                && (!needs.sharing().containsKey(name)
-                        || switch (needs.sharingOf(name)) {
-                            case EACH -> !isShared;
-                            case ONE -> folders.size() == 1;
-                            case SHARED -> isShared;
-                        });
-    }
-
-    private void provideVolume(String name, Map<NodeSpec, String> offered) {
-        Map<NodeSpec, String> folders = isAsAsked(name, offered) ? offered : configure(name);
-        Path given = needs.hostVolumes().get(name);
-        if (given != null) {
-            copy(given, folders);
-        } else if (folders.values().stream().allMatch(JobVolumes::isNonets)) {
-            madeUp.add("the host volume " + name + ", which starts empty " + where(needs.sharingOf(name)));
-        }
-    }
-
-    private static String where(Sharing sharing) {
-        return switch (sharing) {
-            case EACH -> "on each client";
-            case ONE -> "on one client";
-            case SHARED -> "and is shared";
-        };
-    }
-
-    private static boolean isNonets(String path) {
-        return path.startsWith(Mounts.OWN_VOLUMES + "/") || path.startsWith(HostVolume.SHARED + "/");
-    }
-
-    private Map<NodeSpec, String> configure(String name) {
+    private Map<NodeSpec, String> configure(String name, List<NodeSpec> having) {
         JobNeeds.requireVolumeName(name);
         String folder = needs.sharingOf(name) == Sharing.SHARED ? sharedFolder(name) : Mounts.folder(name, false);
-        List<NodeSpec> having = needs.sharingOf(name) == Sharing.ONE ? List.of(onlyClient(name)) : clients;
         String file = "/etc/nomad.d/own-volume-" + name + ".hcl";
         Parallel.forEach(clients, client -> {
             Machine machine = cluster.machine(client);
@@ -166,17 +156,7 @@ final class JobVolumes {
                 machine.exec(TIMEOUT, List.of("rm", "-f", file));
             }
         });
-        isConfigured = true;
         return having.stream().collect(Collectors.toMap(client -> client, client -> folder));
-    }
-
-    /** The first on which all groups that mount the volume may run. */
-    private NodeSpec onlyClient(String name) {
-        List<NodeSpec> fitting = new ArrayList<>(clients);
-        groups.stream()
-                .filter(group -> group.hostVolumes().contains(name))
-                .forEach(group -> fitting.retainAll(ClientProperties.allowing(cluster.topology(), group)));
-        return fitting.isEmpty() ? clients.get(0) : fitting.get(0);
     }
 
     private String sharedFolder(String name) {
@@ -224,7 +204,7 @@ final class JobVolumes {
                     .stream()
                     .flatMap(String::lines)
                     .distinct()
-                    .forEach(path -> madeUp.add("the path " + path + ", which starts empty on each client"));
+                    .forEach(path -> madePaths.add("the path " + path + ", which starts empty on each client"));
         }
     }
 
@@ -236,7 +216,7 @@ final class JobVolumes {
     }
 
     private static void copy(Path given, Machine machine, String target) {
-        if (isNonets(target)) {
+        if (VolumeLayout.isNonets(target)) {
             machine.exec(TIMEOUT, List.of("rm", "-rf", target));
         }
         machine.exec(TIMEOUT, List.of("mkdir", "-p", "-m", "0777", target));

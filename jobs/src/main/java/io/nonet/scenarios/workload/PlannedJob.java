@@ -62,7 +62,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException if the file is wrong, or the clients cannot run the job
      */
     public static PlannedJob plan(Cluster cluster, JobFile file) {
-        return plan(cluster, AdaptedJob.of(file, one -> one.parse(cluster)));
+        return plan(cluster, AdaptedJob.of(file, one -> one.parse(cluster)), List.of());
     }
 
     /**
@@ -73,7 +73,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     public static PlannedJob planLasting(Cluster cluster, JobFile file) {
         AdaptedJob job = AdaptedJob.of(file, one -> one.parse(cluster));
         requireLongRunning(file, job.spec());
-        return requireAllocations(file, plan(cluster, job));
+        return requireAllocations(file, plan(cluster, job, List.of()));
     }
 
     /**
@@ -110,18 +110,27 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * The same as {@link #planWork(Cluster, JobFile)} for a job that was read before, with this cluster's version of Nomad.
      */
     public static PlannedJob planWork(Cluster cluster, AdaptedJob job) {
-        return requireAllocations(job.file(), plan(cluster, job));
+        return planWork(cluster, job, List.of());
     }
 
-    private static PlannedJob plan(Cluster cluster, AdaptedJob job) {
+    /**
+     * The same for one of several jobs. Its host volumes are made where they suit all.
+     *
+     * @param together the jobs that will run with it; it may be among them
+     */
+    public static PlannedJob planWork(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+        return requireAllocations(job.file(), plan(cluster, job, together));
+    }
+
+    private static PlannedJob plan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
         try {
-            return provideAndPlan(cluster, job);
+            return provideAndPlan(cluster, job, together);
         } catch (JobFileException e) {
             throw e.without(cluster.timeline().redaction());
         }
     }
 
-    private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job) {
+    private static PlannedJob provideAndPlan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
         JobFile file = job.file();
         cluster.timeline().keepSecret(GivenValues.toHide(file));
         Topology topology = cluster.topology();
@@ -132,14 +141,12 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         }
         requireDrivers(cluster, file, job.spec());
         JobSpec spec = ClientProperties.redirect(fitToVersion(topology, file, job.spec(), story::warn), topology);
-        Substitutes substitutes = job.substitutes()
-                .and(Substitutes.of(VaultSetUp.provide(cluster, job, spec)))
-                .and(Substitutes.of(JobVolumes.provide(cluster, file.needs(), spec))
-                        .changing(cluster.timeline().redaction()::apply));
+        Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec));
+        JobVolumes volumes = JobVolumes.provide(cluster, job, together);
         file.needs().setUp(cluster, spec.namespace());
         PlannedJob planned;
         try {
-            planned = new PlannedJob(spec, planAllocations(cluster, file, spec));
+            planned = new PlannedJob(spec, planAllocations(cluster, file, spec, volumes));
         } catch (JobFileException e) {
             throw job.substitutes().madeUp().isEmpty()
                     ? e
@@ -151,6 +158,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (planned.count() > MAX_PER_PROCESSOR) {
             requireCapacity(file, spec, planned.count(), processors(cluster));
         }
+        Substitutes substitutes = job.substitutes()
+                .and(ofVault)
+                .and(volumes.substitutes().changing(cluster.timeline().redaction()::apply));
         if (!substitutes.madeUp().isEmpty()) {
             story.step("made up: " + String.join("; ", substitutes.madeUp()), () -> {});
         }
@@ -220,7 +230,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      *
      * @throws JobFileException if Nomad cannot place all allocations
      */
-    private static Map<String, Integer> planAllocations(Cluster cluster, JobFile file, JobSpec spec) {
+    private static Map<String, Integer> planAllocations(
+            Cluster cluster, JobFile file, JobSpec spec, JobVolumes volumes) {
         JobPlan plan;
         try {
             plan = file.plan(cluster.nomad(), spec);
@@ -232,6 +243,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (JobModel.of(spec).isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
             plan = file.plan(cluster.nomad(), spec.with(job -> job.remove(List.of("Periodic", "ParameterizedJob"))));
+        }
+        if (!plan.isPlaceable() && volumes.widen()) {
+            plan = file.plan(cluster.nomad(), spec);
         }
         if (!plan.isPlaceable()) {
             throw new JobFileException(file.name() + ": Nomad cannot place all allocations of job " + spec.id() + ":"

@@ -10,17 +10,22 @@ import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Layout;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterFitTest {
     private static final Topology NINE = Topology.nineNodes();
+    private static final String PORT = "'Networks': [{'ReservedPorts': [{'Label': 'a', 'Value': 80}]}]";
 
     @Test
     void aJobThatAsksForNothingGetsTheUsualCluster() {
@@ -128,6 +133,84 @@ class ClusterFitTest {
                 .containsExactlyInAnyOrder(1, 0, 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            service | 1 | false | 1
+            service | 1 | true  | 3
+            service | 2 | false | 3
+            batch   | 1 | false | 3
+            system  | 1 | false | 3
+            """)
+    void onlyTheWritableVolumeOfASingleInstanceIsOnOneClientByDefault(
+            String type, int count, boolean isReadOnly, int clients) {
+        AdaptedJob job = job(
+                "'Type': '" + type + "'",
+                "'Count': %d, 'Volumes': {'v': {'Type': 'host', 'Source': 'db', 'ReadOnly': %b}}"
+                        .formatted(count, isReadOnly));
+
+        FittedCluster fitted = fit(job);
+
+        assertThat(having(fitted, "db")).hasSize(clients);
+        Substitutes told = job.substitutesOn(fitted.topology());
+        assertThat(told.madeUp()).hasSize(clients == 1 ? 1 : 0);
+        assertThat(told.notChecked()).hasSameSizeAs(told.madeUp()).allMatch(line -> line.contains("db=each"));
+    }
+
+    @Test
+    void aVolumeIsOnEachClientIfTheUserSaysSoOrSeveralInstancesMountItToo() {
+        assertThat(having(fit(job(JobNeeds.NONE.withSharing("db", JobNeeds.Sharing.EACH), "", mounts("db"))), "db"))
+                .hasSize(3);
+        assertThat(having(fit(job("", mounts("db")), job("", "'Count': 2, " + mounts("db"))), "db"))
+                .hasSize(3);
+    }
+
+    @Test
+    void volumesAreSpreadUnlessAGroupTiesThemTogether() {
+        FittedCluster fitted =
+                fit(job("", mounts("a")), job("", mounts("b")), job("", mounts("a", "c")), job("", mounts("d")));
+
+        assertThat(having(fitted, "a", "b", "d")).hasSize(3).doesNotHaveDuplicates();
+        assertThat(having(fitted, "c")).isEqualTo(having(fitted, "a"));
+    }
+
+    @Test
+    void theVolumeOfEachAllocationIsOnAClientOfItsOwn() {
+        FittedCluster fitted = fit(job(
+                "", "'Count': 3, " + PORT + ", 'Volumes': {'v': {'Type': 'host', 'Source': 'db', 'PerAlloc': true}}"));
+
+        assertThat(having(fitted, "db[0]", "db[1]", "db[2]")).hasSize(3).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aVolumeIsOnAClientThatAllItsGroupsAllowOrElseOnEach() {
+        AdaptedJob second = job("", mounts("db") + ", " + needs("node.unique.name", "=", "pi"));
+        AdaptedJob third = job("", mounts("db") + ", " + needs("node.unique.name", "!=", "pi"));
+
+        assertThat(having(fit(job("", mounts("db")), second), "db")).containsExactly("pi");
+        assertThat(having(fit(second, third), "db")).contains("pi").hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void aVolumeIsOnEachClientIfAnotherInstanceMayTakeItsPort() {
+        AdaptedJob database = job("", PORT + ", " + mounts("a"));
+
+        assertThat(having(fit(database, job("", PORT)), "a")).hasSize(3);
+        assertThat(having(fit(database, database), "a")).hasSize(3);
+        assertThat(having(fit(database, job("", PORT + ", " + mounts("b"))), "a", "b"))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.4.3, 3", "1.5.6, 3", "1.5.10, 1", "1.6.1, 3", "1.6.3, 1"})
+    void aVolumeIsOnEachClientIfNomadMayOverlookOne(String nomad, int clients) {
+        Topology base = NINE.toBuilder()
+                .versions(new Versions(NINE.versions().consul(), nomad))
+                .build();
+
+        assertThat(having(from(base).fit(List.of(job("", mounts("db")))), "db")).hasSize(clients);
+    }
+
     @Test
     void clientsAnnounceEnoughAndOfferThePlainApiToATaskThatCallsIt() {
         Topology topology = fit(job(
@@ -181,6 +264,23 @@ class ClusterFitTest {
                 .asString()
                 .contains("home", "dmz");
         assertThat(from(fit(job).topology()).check(List.of(job)).unmet()).isEmpty();
+    }
+
+    /** The names of the clients of each volume, one after the other. */
+    private static List<String> having(FittedCluster fitted, String... volumes) {
+        assertThat(fitted.unmet()).isEmpty();
+        return Stream.of(volumes)
+                .flatMap(name -> fitted.topology().nomadClients().stream()
+                        .filter(client -> client.client().hostVolumes().stream()
+                                .anyMatch(volume -> volume.name().equals(name))))
+                .map(NodeSpec::name)
+                .toList();
+    }
+
+    private static String mounts(String... volumes) {
+        return Stream.of(volumes)
+                .map("'%1$s': {'Type': 'host', 'Source': '%1$s'}"::formatted)
+                .collect(Collectors.joining(", ", "'Volumes': {", "}"));
     }
 
     private static List<NodeSpec> allowing(FittedCluster fitted, AdaptedJob job) {

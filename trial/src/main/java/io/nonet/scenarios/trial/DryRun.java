@@ -71,14 +71,15 @@ public record DryRun(
         List<Advice> advice = JobAdvice.forFile(model, Placement.scheduler(topology)).stream()
                 .map(change -> new Advice(change.stanza(), change.why(), file.withoutSecrets(change.lines())))
                 .toList();
+        Substitutes substitutes = job.substitutesOn(cluster.topology());
         return new DryRun(
                 file.name(),
                 Optional.of(file.withoutSecrets(job.spec().id())),
                 Optional.of(new FittedCluster(
                         cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
                 hidden.apply(missing),
-                job.substitutes(),
-                hidden.apply(notes(job, model)),
+                substitutes,
+                hidden.apply(notes(job, model, substitutes)),
                 advice);
     }
 
@@ -88,7 +89,7 @@ public record DryRun(
                 file, Optional.empty(), Optional.empty(), List.of(reason), Substitutes.NONE, List.of(), List.of());
     }
 
-    private static List<String> notes(AdaptedJob job, JobModel model) {
+    private static List<String> notes(AdaptedJob job, JobModel model, Substitutes substitutes) {
         List<ServiceBlock> own = model.lastingServices();
         List<String> notes = new ArrayList<>(ClosedPorts.of(model));
         for (GroupBlock group : model.groups()) {
@@ -104,7 +105,7 @@ public record DryRun(
                 notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
             }
         }
-        job.substitutes().notChecked().forEach(thing -> notes.add("not covered: " + thing));
+        substitutes.notChecked().forEach(thing -> notes.add("not covered: " + thing));
         if (model.isBatch()) {
             notes.add("it ends by itself, so it runs only with --against none");
         }

@@ -66,7 +66,10 @@ public final class Victims {
         return !aimedAt.isEmpty() && !hit.contains(group);
     }
 
-    /** Picks the client that runs most of the groups that were not hit yet, and most of their instances; at random among equals. */
+    /**
+     * Picks the client that runs most of the groups that were not hit yet, and most of their instances. Among equals it takes one with the
+     * fewest single instances of groups that it does not aim at, whose outage would hide what it wants to see; among those, one at random.
+     */
     NodeSpec pickClient(Predicate<Group> which) {
         List<Group> groups = aimAt(which);
         List<Allocation> running = jobs.running();
@@ -83,7 +86,8 @@ public final class Victims {
                 .max(Comparator.comparingLong((List<Allocation> own) -> groups.stream()
                                 .filter(group -> own.stream().anyMatch(group::has))
                                 .count())
-                        .thenComparingInt(List::size))
+                        .thenComparingInt(List::size)
+                        .thenComparingLong(own -> -bystanders(own.get(0).nodeName(), running)))
                 .orElseThrow(() -> new InconclusiveException("no client runs an instance that could be disturbed"));
         String client = there.get(0).nodeName();
         jobs.groups().stream()
@@ -92,6 +96,15 @@ public final class Victims {
                         .anyMatch(one -> group.has(one) && one.nodeName().equals(client)))
                 .forEach(this::hits);
         return disturbs(cluster.topology().node(client));
+    }
+
+    /** The number of groups that it does not aim at, and whose only instance runs on a client. */
+    private long bystanders(String client, List<Allocation> running) {
+        return jobs.groups().stream()
+                .filter(group -> group.count() == 1 && !aimedAt.contains(group))
+                .filter(group -> running.stream()
+                        .anyMatch(one -> group.has(one) && one.nodeName().equals(client)))
+                .count();
     }
 
     /** Whether a node has the cluster's only Vault server, and a job needs that. */

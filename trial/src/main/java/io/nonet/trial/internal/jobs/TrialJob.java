@@ -4,6 +4,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Evaluation;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** One job of a trial on one cluster. Its methods ask Nomad and Consul, and throw a {@link ClientException} if these do not answer. */
@@ -77,23 +79,27 @@ public final class TrialJob {
         return model.isBatch();
     }
 
-    /** The only client that a group's constraints allow, in a cluster of several. */
+    /** The only client that a group's constraints and host volumes allow, in a cluster of several. */
     public Optional<NodeSpec> onlyClientOf(Group group) {
         Topology topology = running.cluster().topology();
-
-        List<NodeSpec> allowed = ClientProperties.allowing(topology, group.block()).stream()
-                .filter(client ->
-                        group.block().hostVolumes().stream().allMatch(name -> mayHaveVolume(topology, client, name)))
-                .toList();
+        List<NodeSpec> allowed = ClientProperties.allowing(topology, group.block());
+        if (!group.block().hostVolumes().isEmpty()) {
+            allowed =
+                    allowed.stream().filter(client -> hasVolumes(client, group)).toList();
+        }
         return allowed.size() == 1 && topology.nomadClients().size() > 1 && !isSystem()
                 ? Optional.of(allowed.get(0))
                 : Optional.empty();
     }
 
-    private static boolean mayHaveVolume(Topology topology, NodeSpec client, String name) {
-        Predicate<NodeSpec> has = node -> node.client().hostVolumes().stream()
-                .anyMatch(volume -> volume.name().equals(name));
-        return has.test(client) || topology.nomadClients().stream().noneMatch(has);
+    /** Whether it has all volumes of one instance. Nomad also knows those that were added to the running cluster. */
+    private boolean hasVolumes(NodeSpec client, Group group) {
+        Nodes nodes = running.nomad().nodes();
+        Set<String> offered = nodes.current(client.name())
+                .map(node -> nodes.hostVolumes(node.id()).keySet())
+                .orElse(Set.of());
+        return group.block().volumes().stream()
+                .allMatch(volume -> group.block().namesOf(volume).stream().anyMatch(offered::contains));
     }
 
     public boolean deploymentMayHang() {

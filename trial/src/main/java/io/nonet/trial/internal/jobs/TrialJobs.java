@@ -58,7 +58,8 @@ public final class TrialJobs {
         Map<String, TrialJob> byId = new LinkedHashMap<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             JobFile file = job.file();
-            PlannedJob planned = story.step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, job));
+            PlannedJob planned =
+                    story.step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, job, jobs));
             TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, file, planned));
             if (other != null) {
                 throw new JobFileException(

@@ -1,0 +1,76 @@
+package io.nonet.jobs.internal.placement;
+
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.model.ResourcesBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What one instance of a group takes of its client, and which instances it keeps away. */
+public final class GroupClaim {
+    /** Nomad's defaults for a task. */
+    private static final int USUAL_MHZ = 100;
+
+    private static final int USUAL_MB = 300;
+
+    final JobModel job;
+    final GroupBlock group;
+
+    public GroupClaim(JobModel job, GroupBlock group) {
+        this.job = job;
+        this.group = group;
+    }
+
+    private Stream<PortBlock> ports() {
+        return Stream.concat(
+                group.ports().stream(), group.tasks().stream().flatMap(task -> task.resources().ports().stream()));
+    }
+
+    public List<String> hostNetworks() {
+        return ports().map(PortBlock::hostNetwork)
+                .filter(name -> !name.isEmpty() && !name.equals("default") && !name.contains("${"))
+                .toList();
+    }
+
+    public Set<Integer> staticPorts() {
+        return ports().filter(PortBlock::isStatic).map(PortBlock::number).collect(Collectors.toSet());
+    }
+
+    public long megahertz() {
+        return total(ResourcesBlock::megahertz, USUAL_MHZ);
+    }
+
+    public long megabytes() {
+        return total(ResourcesBlock::megabytes, USUAL_MB);
+    }
+
+    private long total(Function<ResourcesBlock, Optional<Integer>> resource, int usual) {
+        return Stream.concat(
+                        group.tasks().stream().map(TaskBlock::resources),
+                        group.proxies().stream().map(ProxyBlock::resources))
+                .mapToLong(resources -> resource.apply(resources).orElse(usual))
+                .sum();
+    }
+
+    /** Whether no client runs an instance of each. For the group itself: two of its instances. */
+    boolean excludes(GroupClaim other) {
+        return !Collections.disjoint(staticPorts(), other.staticPorts()) || isApart(other, Constraint.DISTINCT_HOSTS);
+    }
+
+    /** Whether a constraint with this operator is about the instances of both: that of their group, or of their job. */
+    boolean isApart(GroupClaim other, String operator) {
+        return job.id().equals(other.job.id())
+                && group.placement().constraints().stream()
+                        .filter(rule -> rule.operator().equals(operator)
+                                && !rule.right().equals("false"))
+                        .anyMatch(rule -> equals(other) || !rule.origin().isIn(group.origin()));
+    }
+}
