@@ -89,6 +89,23 @@ class FittedJobsIT {
         assertThat(drain.path("advice").findValuesAsText("stanza")).doesNotContain("count");
     }
 
+    /** The topology is given, so the volume is added to the running cluster. */
+    @Test
+    void aSingleInstanceIsPinnedByTheHostVolumeThatNonetMakes() throws Exception {
+        Files.writeString(folder.resolve("given.yaml"), "datacenter: home\noffline: true\n");
+        String job = WEB.formatted(1, "attr.kernel.name", "linux").replace("network {", """
+                volume "data" {
+                  type   = "host"
+                  source = "db"
+                }
+                network {""");
+
+        JsonNode result = run(ExitCode.FAILED, job, "- --stand-ins --config given.yaml --against drained-client");
+
+        assertThat(result.at("/disturbances/0/findings").findValuesAsText("id")).contains("pinned");
+        assertThat(result.path("notChecked").toString()).contains("db=each");
+    }
+
     @Test
     void instancesOnDifferentClientsSeeOneFolderOnlyIfItIsShared() throws Exception {
         // Each instance ends well once it sees the files of both.
