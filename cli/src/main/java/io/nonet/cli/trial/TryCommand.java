@@ -229,6 +229,7 @@ public final class TryCommand extends CliCommand {
         context.buildNonDefaultImages(base);
         List<AdaptedJob> jobs = jobCluster.read(context, options, base, trial.files);
         trial.read = Optional.of(jobs);
+        trial.requireCachesIn(jobs);
         return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
     }
 
@@ -341,6 +342,8 @@ public final class TryCommand extends CliCommand {
         Optional.ofNullable(service).ifPresent(name -> add.accept("--service", name));
         Optional.ofNullable(check).ifPresent(command -> add.accept("--check", "…"));
         Optional.ofNullable(maxOutage).ifPresent(time -> add.accept("--max-outage", word(time)));
+        caches.forEach(cache -> add.accept("--cache", cache));
+        words.addAll(noWrites ? List.of("--no-writes") : List.of());
         Optional.ofNullable(through).ifPresent(balancer -> add.accept("--through", balancer.label()));
         Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
         Optional.of(parallel).filter(number -> number > 1).ifPresent(number -> add.accept("--parallel", number));

@@ -84,6 +84,20 @@ class RelayTest {
         assertThat(local.relay().failures()).isEqualTo(before);
     }
 
+    @Test
+    void doesItsWorkBesideAConnection() throws IOException {
+        try (Socket client = connect(Duration.ZERO);
+                Socket other = service.accept()) {
+            Relay.Work work = local.relay().work().orElseThrow();
+            client.getOutputStream().write(7);
+
+            assertThat(work.needed())
+                    .isGreaterThanOrEqualTo(Duration.ofMillis(20))
+                    .isLessThanOrEqualTo(work.taken().plusMillis(1));
+            assertThat(other.getInputStream().read()).isEqualTo(7);
+        }
+    }
+
     private Socket connect(Duration linger) throws IOException {
         Socket socket = local.relay().socket(linger);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), service.getLocalPort()));

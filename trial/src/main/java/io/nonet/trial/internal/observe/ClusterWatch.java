@@ -33,7 +33,8 @@ public final class ClusterWatch implements AutoCloseable {
 
     /** @param control does a little work on the cluster's host */
     public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed, Supplier<Optional<Relay.Work>> control) {
-        HostLoad load = new HostLoad();
+        HostLoad ofCluster = new HostLoad();
+        HostLoad ofNonet = new HostLoad();
         this.cluster = cluster;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()
@@ -41,9 +42,13 @@ public final class ClusterWatch implements AutoCloseable {
                 .map(NodeStub::id)
                 .collect(Collectors.toSet());
         this.lastTick = cluster.timeline().nanos();
-        this.polling = RepeatedWork.start(PAUSE, List.of(this::tick, this::lookAtClients, () -> control.get()
-                .flatMap(load::add)
-                .ifPresent(this::saw)));
+        this.polling = RepeatedWork.start(
+                PAUSE,
+                List.of(
+                        this::tick,
+                        this::lookAtClients,
+                        () -> control.get().flatMap(ofCluster::add).ifPresent(this::saw),
+                        () -> ofNonet.add(HostLoad.workHere(cluster.timeline())).ifPresent(this::saw)));
     }
 
     private void tick() {

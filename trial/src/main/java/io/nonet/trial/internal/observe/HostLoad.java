@@ -2,6 +2,12 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Relay;
+import io.nonet.observe.Timeline;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Phrases;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -9,14 +15,16 @@ import java.util.stream.Stream;
 
 /** Tells from the times of a sound control whether a host is too busy to judge a job on. Not thread-safe. */
 public final class HostLoad {
-    /** So many in a row: a job's own start takes the processors for a moment, too. */
-    private static final int SAMPLES = 5;
-    /** Then a program that needs half a second to start or to answer misses the usual limits. */
-    private static final int TOO_SLOW = 8;
+    /** As much as the relay's control does. */
+    private static final Duration WORK = Duration.ofMillis(20);
+    /** So many in a row: the start of a job takes the processors for a moment, too. */
+    private static final int SAMPLES = 10;
+    /** For them together, which is fifteen times what they need. A request fails after so long. */
+    private static final Duration TOO_LONG = Limits.DEFAULT.requestTimeout();
 
     private final Deque<Relay.Work> latest = new ArrayDeque<>();
 
-    /** Measures it now, where nobody has watched. Returns words if the host is too busy. */
+    /** Measures the cluster's host now, where nobody has watched. Returns words if it is too busy. */
     public static Optional<String> measure(Cluster cluster) {
         HostLoad load = new HostLoad();
         try (Relay relay = Relay.start(cluster)) {
@@ -27,17 +35,28 @@ public final class HostLoad {
         }
     }
 
+    /** The same work in Nonet's own process, which has other processors than the containers, or another share of them. */
+    static Relay.Work workHere(Timeline timeline) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long begin = timeline.nanos();
+        long used = threads.getCurrentThreadCpuTime();
+        while (threads.getCurrentThreadCpuTime() - used < WORK.toNanos()) {
+            Thread.onSpinWait();
+        }
+        return new Relay.Work(WORK, timeline.since(begin));
+    }
+
     /** Takes one more time. Returns words if the host is too busy. */
     Optional<String> add(Relay.Work work) {
         latest.addLast(work);
         if (latest.size() > SAMPLES) {
             latest.removeFirst();
         }
-        long needed = latest.stream().mapToLong(one -> one.needed().toMillis()).sum();
-        long taken = latest.stream().mapToLong(one -> one.taken().toMillis()).sum();
-        return latest.size() == SAMPLES && taken > TOO_SLOW * needed
-                ? Optional.of("a sound control beside it took " + taken / Math.max(1, needed)
-                        + " times as long as on an idle computer")
+        Duration needed = latest.stream().map(Relay.Work::needed).reduce(Duration.ZERO, Duration::plus);
+        Duration taken = latest.stream().map(Relay.Work::taken).reduce(Duration.ZERO, Duration::plus);
+        return taken.compareTo(TOO_LONG) > 0
+                ? Optional.of("a sound control beside it took " + Phrases.seconds(taken) + " for work of "
+                        + Phrases.seconds(needed))
                 : Optional.empty();
     }
 }

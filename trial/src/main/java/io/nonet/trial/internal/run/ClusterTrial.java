@@ -107,10 +107,12 @@ final class ClusterTrial {
             cluster.timeline()
                     .keepSecret(SecretValues.toHide(
                             options.requests.stream().map(ServiceRequest::body).toList()));
-            TrialJobs jobs = TrialJobs.plan(cluster, read());
+            List<AdaptedJob> read = read();
+            options.requireCachesIn(read);
+            TrialJobs jobs = TrialJobs.plan(cluster, read);
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), options.service, options.requests);
-            options.requireCachesIn(jobs.groups());
+
             options.through.ifPresent(balancer -> Edge.requireTags(balancer, probes));
             TrialPlan plan = TrialPlan.of(options.selection, cluster.topology(), jobs.groups());
             plan.lacks()

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.JobCheck;
@@ -7,7 +8,6 @@ import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
@@ -84,10 +84,15 @@ public final class TrialOptions {
         return Optional.of(limits.requestTimeout()).filter(any -> hasRequestTimeout);
     }
 
-    /** @throws JobFileException if a cache is neither a path nor a service of these groups */
-    void requireCachesIn(List<Group> groups) {
-        List<String> services = groups.stream()
-                .flatMap(group -> group.services().stream().map(ServiceBlock::name))
+    /**
+     * Checks the caches.
+     *
+     * @throws JobFileException if one is neither a path nor a service of these jobs
+     */
+    public void requireCachesIn(List<AdaptedJob> jobs) {
+        List<String> services = jobs.stream()
+                .flatMap(job ->
+                        JobModel.of(job.spec()).lastingServices().stream().map(ServiceBlock::name))
                 .distinct()
                 .toList();
         for (String cache : limits.caches()) {

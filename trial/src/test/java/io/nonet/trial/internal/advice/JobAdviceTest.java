@@ -76,7 +76,8 @@ class JobAdviceTest {
         JobSpec unchecked = job("'Services':[{'Name':'web','PortLabel':'http'}]");
 
         assertThat(JobAdvice.of(down, TestingGroups.of(unchecked, 1, NOMAD))).isEmpty();
-        assertThat(JobAdvice.forSurvivor(impact(disturbance), TestingGroups.of(unchecked, 1, NOMAD), 1)).isEmpty();
+        assertThat(JobAdvice.forSurvivor(impact(disturbance), TestingGroups.of(unchecked, 1, NOMAD), 1))
+                .isEmpty();
     }
 
     @Test

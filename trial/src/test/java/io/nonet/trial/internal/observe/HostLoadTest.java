@@ -11,7 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HostLoadTest {
     @ParameterizedTest
-    @CsvSource({"20 20 20 20 20, false", "60 80 90 70 60 80, false", "20 20 600 20 20 20, false", "400 400, false", "20 20 20 400 400 400, true"})
+    @CsvSource({
+        "20 20 20 20 20, false",
+        "150 150 150 150 150 150 150 150 150 150 150 150 150 150 150, false",
+        "20 20 900 20 20 20, false",
+        "20 3100, true",
+        "20 20 600 600 600 600 600, true"
+    })
     void aHostIsTooBusyIfTheControlIsSlowForAWhile(String millis, boolean isTooBusy) {
         HostLoad load = new HostLoad();
 

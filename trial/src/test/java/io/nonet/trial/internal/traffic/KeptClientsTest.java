@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ class KeptClientsTest {
     @Test
     void keepsAConnectionToEachInstanceUntilItEndsWhateverIsListed() {
         try (KeptClients clients = new KeptClients(server(Integer.MAX_VALUE), () -> List.copyOf(listed), 2, () -> 7)) {
-            Polling.await("both connections", Polling.SOON).untilAsserted(() -> assertThat(clients.since(0)).hasSize(2));
+            Polling.await("both connections", Polling.SOON)
+                    .untilAsserted(() -> assertThat(clients.since(0)).hasSize(2));
             listed.remove(A);
             int before = askedOfA.get();
             Polling.await("more requests", Polling.SOON).until(askedOfA::get, asked -> asked > before + 1);

@@ -17,7 +17,8 @@ class PaceTest {
         AtomicInteger asked = new AtomicInteger();
 
         // The first of these comes alone; the others wait for a worker.
-        Optional<Pace> pace = Pace.measure(after(4000), limit -> after(4000 * (1 + Math.max(0, asked.getAndIncrement() - 1) / workers)));
+        Optional<Pace> pace = Pace.measure(
+                after(4000), limit -> after(4000 * (1 + Math.max(0, asked.getAndIncrement() - 1) / workers)));
 
         assertThat(pace).contains(new Pace(Duration.ofSeconds(4), atOnce));
     }

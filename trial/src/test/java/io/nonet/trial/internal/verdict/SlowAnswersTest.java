@@ -22,7 +22,8 @@ class SlowAnswersTest {
     void aYesNeedsRequestsUnderWayOrADelayThatOutlastsThem(int secondsApart, int delay, boolean isTooFew) {
         SlowAnswers slow = SlowAnswers.of(requests(secondsApart, ANSWER)).orElseThrow();
 
-        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND)).isPresent())
+        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND))
+                        .isPresent())
                 .isEqualTo(isTooFew);
     }
 
@@ -32,7 +33,11 @@ class SlowAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5000, connection refused or closed, true", "3, connection refused or closed, false", "19000, timeout, false"})
+    @CsvSource({
+        "5000, connection refused or closed, true",
+        "3, connection refused or closed, false",
+        "19000, timeout, false"
+    })
     void onlyARequestThatBrokeOffLateWasCutOff(int millis, String error, boolean isCutOff) {
         Requests good = requests(1, ANSWER);
         Answered failed = new Answered("a", SECOND, Duration.ofMillis(millis), "", Optional.of(error));
