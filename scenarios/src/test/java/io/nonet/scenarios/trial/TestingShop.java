@@ -28,7 +28,9 @@ final class TestingShop {
               $good = m{ /health} || time >= $ready;
               $good &&= IO::Socket::INET->new(PeerAddr => $backends[$turn++ % @backends], Timeout => 0.2) if m{ /backend};
               if (m{ /write}) { open F, '>>', $orders; print F 'x'; close F }
-              print $client 'HTTP/1.0 ', $good ? 200 : 503, " X\\r\\n\\r\\n", 0 + -s $orders;
+              $count = open(F, '<', $orders) ? read(F, $all, 1e7) : 0;
+              close F;
+              print $client 'HTTP/1.0 ', $good ? 200 : 503, " X\\r\\n\\r\\n", $count;
               close $client;
             }
             """;

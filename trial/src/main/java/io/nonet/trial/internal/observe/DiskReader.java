@@ -7,6 +7,7 @@ import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.Group;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,42 +38,61 @@ final class DiskReader {
      * Looks at an allocation's files on its client. Leaves out what its templates write.
      *
      * @param since when the job was started, by the cluster's clock; older files were not written by it
+     * @param trace how long to watch which files it syncs, in whole seconds. That slows its tasks down
      */
-    static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since) {
+    static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since, Duration trace) {
         List<String> arguments = new ArrayList<>(List.of(
                 "files",
                 allocation.id(),
                 BigDecimal.valueOf(since.toEpochMilli(), 3).toPlainString(),
-                group.block().disk().moves() ? "1" : "0"));
+                group.block().disk().moves() ? "1" : "0",
+                String.valueOf(trace.toSeconds())));
         arguments.addAll(hostPaths(group));
         return parse(
-                allocation, AllocationsScript.run(cluster.machine(allocation.nodeName()), arguments), templates(group));
+                allocation,
+                AllocationsScript.run(cluster.machine(allocation.nodeName()), arguments),
+                templates(group),
+                group.lastingTasks().stream().findFirst().orElse(""));
     }
 
     /**
      * Reads what the script has printed.
      *
-     * @param rendered the paths to leave out
+     * @param rendered the keys to leave out
+     * @param mainTask gets the files of which the script cannot tell whose they are
      */
-    static Disk parse(Allocation allocation, Stream<String> lines, Set<String> rendered) {
+    static Disk parse(Allocation allocation, Stream<String> lines, Set<String> rendered, String mainTask) {
         List<Disk.Cut> cuts = new ArrayList<>();
         Set<String> storages = new HashSet<>();
         Map<String, File> files = new TreeMap<>();
-        lines.forEach(line -> {
-            String[] fields = line.split("\t", -1);
-            if (fields[0].equals("storage")) {
-                storages.add(storage(allocation, fields[1]));
-            } else if (fields[0].equals("cut")) {
-                cuts.add(new Disk.Cut(place(fields[1]), fields[2], fields[3]));
-            } else if (!rendered.contains(fields[5])) {
-
-                String storage = storage(allocation, fields[2]);
-                files.put(
-                        fields[5],
-                        new File(fields[5], place(fields[1]), storage, Long.parseLong(fields[3]), fields[4]));
+        Map<String, String> hostNames = new TreeMap<>();
+        Set<String> shells = new HashSet<>();
+        lines.map(line -> line.split("\t", -1)).forEach(fields -> {
+            switch (fields[0]) {
+                case "storage" -> storages.add(storage(allocation, fields[1]));
+                case "cut" -> cuts.add(new Disk.Cut(place(fields[1]), fields[2], fields[3]));
+                case "host" -> hostNames.put(fields[1], fields[2]);
+                case "shell" -> shells.add(fields[1]);
+                default -> files.put(fields[5], file(allocation, fields, mainTask));
             }
         });
-        return new Disk(allocation, storages, files, cuts);
+        files.keySet().removeAll(rendered);
+        return new Disk(allocation, storages, files, cuts, hostNames, shells);
+    }
+
+    private static File file(Allocation allocation, String[] fields, String mainTask) {
+        return new File(
+                fields[6],
+                place(fields[1]),
+                storage(allocation, fields[2]),
+                Long.parseLong(fields[3]),
+                fields[4],
+                fields[7].isEmpty() ? mainTask : fields[7],
+                fields[8],
+                Stream.of(fields[9].split(" "))
+                        .filter(word -> !word.isEmpty())
+                        .map(word -> Disk.Sign.valueOf(word.toUpperCase(Locale.ROOT)))
+                        .collect(Collectors.toSet()));
     }
 
     private static Place place(String word) {

@@ -7,7 +7,8 @@ import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.verdict.DataLoss;
+import io.nonet.trial.internal.verdict.DataFiles;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,9 @@ public final class Disks {
 
     private static final int AT_ONCE = 4;
 
+    /** Databases that do not sync each write do so about once a second. */
+    private static final Duration TRACE = Duration.ofSeconds(3);
+
     private final Cluster cluster;
     private final TrialJobs jobs;
     private final boolean isWanted;
@@ -35,6 +39,8 @@ public final class Disks {
     private final Map<String, Disk> first = new ConcurrentHashMap<>();
 
     private final Set<Group> withData = ConcurrentHashMap.newKeySet();
+    /** The keys of the files that an instance of a group synced, once one was watched. */
+    private final Map<Group, Set<String>> synced = new ConcurrentHashMap<>();
 
     /**
      * Call it once the jobs are healthy, and before they get requests.
@@ -69,6 +75,32 @@ public final class Disks {
         return disks;
     }
 
+    /**
+     * As {@link #read}, and watches for some seconds which files a group syncs, the first time that its files have changed. That slows
+     * one of its instances down, so call it only while nothing is measured.
+     */
+    public Map<Group, List<Disk>> readAndTrace() {
+        Map<Group, List<Disk>> disks = read();
+        List<Runnable> traces = new ArrayList<>();
+        disks.forEach((group, own) -> own.stream()
+                .filter(disk -> !synced.containsKey(group) && files(disk).haveChanged())
+                .findFirst()
+                .ifPresent(disk -> traces.add(() -> trace(group, disk.allocation()))));
+        Parallel.forEach(AT_ONCE, traces, Runnable::run);
+        return traces.isEmpty() ? disks : read();
+    }
+
+    private void trace(Group group, Allocation allocation) {
+        Map<String, Disk.File> files = new HashMap<>(
+                DiskReader.read(cluster, group, allocation, since, TRACE).files());
+        files.values().removeIf(file -> !file.has(Disk.Sign.SYNCED));
+        synced.put(group, Set.copyOf(files.keySet()));
+    }
+
+    private DataFiles files(Disk disk) {
+        return new DataFiles(disk, first.getOrDefault(disk.allocation().id(), disk));
+    }
+
     private Optional<String> whyNotRead(Group group) {
         return isWanted
                 ? Optional.of("which has too many instances").filter(any -> group.count() > MOST_PER_GROUP)
@@ -76,10 +108,13 @@ public final class Disks {
     }
 
     private Disk read(Group group, Allocation allocation) {
-        Disk disk = DiskReader.read(cluster, group, allocation, since);
-        Disk atStart = first.computeIfAbsent(allocation.id(), id -> disk);
-        if (disk.files().values().stream()
-                .anyMatch(file -> DataLoss.mayBeData(file) || DataLoss.isData(file, atStart))) {
+        Disk seen = DiskReader.read(cluster, group, allocation, since, Duration.ZERO);
+        Map<String, Disk.File> files = new HashMap<>(seen.files());
+        synced.getOrDefault(group, Set.of())
+                .forEach(key -> files.computeIfPresent(key, (any, file) -> file.with(Disk.Sign.SYNCED)));
+        Disk disk = new Disk(allocation, seen.storages(), files, seen.cuts(), seen.hostNames(), seen.shells());
+        first.putIfAbsent(allocation.id(), disk);
+        if (files(disk).mayHoldData()) {
             withData.add(group);
         }
         return disk;

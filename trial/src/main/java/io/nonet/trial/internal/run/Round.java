@@ -95,7 +95,7 @@ final class Round {
      * @throws RuntimeException or an {@link AssertionError} if the cluster or Nonet failed
      */
     RoundRecord run() {
-        Map<Group, List<Disk>> disks = setup.disks().read();
+        Map<Group, List<Disk>> disks = setup.disks().readAndTrace();
         List<Allocation> before = jobs.running();
         long relayFailures = setup.clients().relayFailures();
         Stage stage = new Stage(setup, check, random, toUndo);

@@ -5,7 +5,6 @@ import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
@@ -199,34 +198,5 @@ public final class Causes {
                 "Nomad took the new instances of service " + probe.service()
                         + " for healthy while your check failed. If their"
                         + " check passed before the service was ready, let it ask what yours asks."));
-    }
-
-    /** Advises what keeps the data that was left behind. */
-    void lostData(DataLoss loss, boolean wasStopped) {
-        boolean onOwnDisk = loss.places().contains(Place.DATA) || loss.places().contains(Place.LOCAL);
-        if (onOwnDisk && wasStopped && !group.block().disk().migrates()) {
-            advice.add(new Advice(
-                    "ephemeral_disk",
-                    "Let Nomad copy alloc/data and local to the replacement. It cannot when a client is lost: data that must outlive"
-                            + " one belongs on shared storage or in a database.",
-                    """
-                    group "%s" {
-                      ephemeral_disk {
-                        sticky  = true
-                        migrate = true
-                      }
-                    }""".formatted(group.name())));
-        } else if (!loss.data().isEmpty()) {
-            findings.add(Findings.cause(
-                    "data-stays",
-                    loss.places().contains(Place.VOLUME) || loss.places().contains(Place.HOST_PATH)
-                            ? "A volume or path of a client stays there, whatever ephemeral_disk says, and Nomad may start the"
-                                    + " replacement anywhere. Tie " + group
-                                    + " to the client that has its data with a constraint, or use"
-                                    + " storage that all clients share."
-                            : "Nomad moves only alloc/data and local, and only from a client that it can reach. Keep the data in a"
-                                    + " volume and tie " + group
-                                    + " to its client with a constraint, or use shared storage."));
-        }
     }
 }

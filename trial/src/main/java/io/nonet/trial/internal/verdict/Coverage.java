@@ -50,11 +50,7 @@ record Coverage(List<String> asked, List<String> notChecked) {
         }
         for (GroupRecord seen : job.groups()) {
             seen.disks().notRead().ifPresent(why -> notChecked.add("the files of " + seen.group() + ", " + why));
-            DataLoss.of(seen.disks())
-                    .unseen()
-                    .keySet()
-                    .forEach(folder -> notChecked.add(
-                            "some files of " + seen.group() + " in " + folder + ", which has too many to look at"));
+            notChecked.addAll(DataLoss.of(seen.disks()).notChecked(seen.group()));
         }
         groups.stream()
                 .filter(group -> group.block().proxies().stream()

@@ -35,7 +35,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         }
         boolean wasStopped = round.impact().stopsInstances();
         DataLoss loss = DataLoss.of(seen.disks());
-        causes.lostData(loss, wasStopped);
+        DataAdvice.of(group, loss, wasStopped).addTo(causes);
         boolean onlyTheCheckFailed = checkFailed
                 && !hasSuffered
                 && causes.findings.isEmpty()

@@ -179,7 +179,7 @@ public final class RoundJudge {
         // No trouble elsewhere explains that an instance leaves its data behind.
         boolean lostData = findings.stream()
                 .anyMatch(finding ->
-                        finding.id().equals(DataLoss.ID) && finding.kind().equals(Finding.FAILURE));
+                        DataLoss.IDS.contains(finding.id()) && finding.kind().equals(Finding.FAILURE));
         if (Findings.anyFailure(findings)
                 && (round.trouble().isEmpty() || (lostData && impact.kind() != Kind.INDIRECT))) {
             return new Ruling(Verdict.FAILED, failures);

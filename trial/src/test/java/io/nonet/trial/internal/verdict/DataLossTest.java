@@ -1,87 +1,183 @@
 package io.nonet.trial.internal.verdict;
 
+import static io.nonet.trial.internal.verdict.TestingDisks.container;
+import static io.nonet.trial.internal.verdict.TestingDisks.disk;
+import static io.nonet.trial.internal.verdict.TestingDisks.replaced;
+import static io.nonet.trial.internal.verdict.TestingDisks.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
-import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.verdict.DataLoss.Fate;
+import io.nonet.trial.internal.verdict.DataLoss.Outcome;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataLossTest {
+    private static final Group GROUP = TestingGroups.group("'Count':1");
+
     /** The content of a file at the instance's start, before the disturbance, and in the replacement; empty if it is not there. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-            DATA,      alloc/data/orders,        ,   ab, a,  data
-            DATA,      alloc/data/journal.log,   a,  ab,  ,  data
-            DATA,      alloc/data/counter,       1,  2,   ,  data
-            VOLUME,    /srv/db/base,             a,  a,  b,  data
-            LOCAL,     app/local/orders,         a,  ab,  ,  data
-            OTHER,     /var/lib/db/orders,       ,   a,   ,  data
-            HOST_PATH, /var/tmp/shop/orders,     a,  ab,  ,  data
-            DATA,      alloc/data/settings,      a,  a,  b,  other
-            DATA,      alloc/data/cache/7.png,   ,   a,   ,  other
-            VOLUME,    /srv/access.log,          a,  ab,  ,  other
-            LOCAL,     app/local/app.log,        a,  ab, a,  other
-            HOST_PATH, /var/tmp/shop/shop.log,   a,  ab,  ,  other
-            DATA,      alloc/data/orders,        ,   ab, ab, nothing
-            LOCAL,     app/local/shop.sqlite,    1,  2,  3,  data
-            LOCAL,     app/local/heartbeat,      1,  2,  3,  other
-            HOST_PATH, /tmp/heartbeat,           1,  2,  3,  other
-            UNNAMED_VOLUME, /config/saved.json,  a,  a,  b,  other
-            LOCAL,     app/local/settings,       a,  a,  b,  nothing
-            DATA,      alloc/data/postmaster.pid, ,  1,   ,  nothing
+            DATA,      alloc/data/orders,       '',              ,  ab, a,  LEFT_BEHIND
+            DATA,      alloc/data/journal.log,  '',             a,  ab,  ,  LEFT_BEHIND
+            DATA,      alloc/data/counter,      '',             1,  2,   ,  LEFT_BEHIND
+            DATA,      alloc/data/orders,       DATED,          a,  ab,  ,  LEFT_BEHIND
+            VOLUME,    /srv/db/base,            '',             a,  a,  b,  LEFT_BEHIND
+            LOCAL,     local/orders,            OPEN,           a,  ab,  ,  LEFT_BEHIND
+            LOCAL,     local/shop.sqlite,       '',             1,  2,  3,  LEFT_BEHIND
+            HOST_PATH, /var/tmp/shop/orders,    '',             a,  ab,  ,  LEFT_BEHIND
+            OTHER,     /db/pg_wal/0001,         OPEN BINARY,    a,  a,  b,  LEFT_BEHIND
+            OTHER,     /tmp/logs/t-0/00.log,    OPEN BINARY,    a,  ab,  ,  LEFT_BEHIND
+            OTHER,     /tmp/cache/state.log,    SYNCED,         1,  2,  3,  LEFT_BEHIND
+            UNNAMED_VOLUME, /data/heap,         MAPPED BINARY,  a,  a,  b,  LEFT_BEHIND
+            DATA,      alloc/data/settings,     '',             a,  a,  b,  MAYBE_LEFT_BEHIND
+            LOCAL,     local/heartbeat,         '',             1,  2,  3,  MAYBE_LEFT_BEHIND
+            OTHER,     /app/uploads/7,          BINARY,          ,  a,   ,  MAYBE_LEFT_BEHIND
+            OTHER,     /proxy/counters,         MAPPED BINARY,  1,  2,  3,  MAYBE_LEFT_BEHIND
+            VOLUME,    /srv/events,             OPEN DATED,     a,  ab,  ,  MAYBE_LEFT_BEHIND
+            VOLUME,    /srv/requests,           OPEN LOG,       a,  ab,  ,  NO_DATA
+            VOLUME,    /srv/broker.log,         OPEN SYNCED LOG, a, ab,  ,  NO_DATA
+            VOLUME,    /srv/server.log,         OPEN DATED,     a,  ab,  ,  NO_DATA
+            VOLUME,    /srv/access.log,         OPEN,           a,  ab,  ,  NO_DATA
+            DATA,      alloc/data/cache/7.png,  BINARY,          ,  a,   ,  NO_DATA
+            OTHER,     /app/__pycache__/a.pyc,  BINARY,          ,  a,   ,  NO_DATA
+            LOCAL,     local/app.log,           '',             a,  ab, a,  NO_DATA
+            HOST_PATH, /var/tmp/shop/shop.log,  '',             a,  ab,  ,  NO_DATA
+            DATA,      alloc/data/orders,       '',              ,  ab, ab,
+            OTHER,     /app/compiled,           OPEN BINARY,     ,  ab, ab,
+            LOCAL,     local/settings,          '',             a,  a,  b,
+            DATA,      alloc/data/server.pid,   OPEN,            ,  1,   ,
+            OTHER,     /tmp/hsperfdata_app/1,   MAPPED BINARY,  1,  2,  3,
             """)
-    void tellsDataFromOtherFiles(Place place, String path, String atStart, String before, String after, String lost) {
-        DataLoss loss = DataLoss.of(
-                Map.of("old", disk("old", "old disk", place, path, atStart)),
-                List.of(disk("old", "old disk", place, path, before)),
-                List.of(disk("new", "new disk", place, path, after)));
+    void tellsDataFromOtherFiles(
+            Place place, String path, String signs, String atStart, String before, String after, Fate fate) {
+        DataLoss loss = DataLoss.of(replaced(
+                with("old", place, path, atStart, ""),
+                with("old", place, path, before, signs),
+                with("new", place, path, after, "")));
 
-        assertThat(loss.data().containsKey(path)).isEqualTo(lost.equals("data"));
-        assertThat(loss.others().containsKey(path)).isEqualTo(lost.equals("other"));
+        assertThat(loss.outcomes().stream().map(Outcome::fate))
+                .isEqualTo(Stream.ofNullable(fate).toList());
     }
 
     @Test
-    void aReplacementWithTheSameStorageHasItsData() {
-        assertThat(loss("shared", "abc").withData()).contains(true);
-        assertThat(loss("other", "abc").withData()).contains(false);
-        assertThat(loss("shared", null).smaller()).as("the file is gone").containsExactly("/orders");
+    void theRestOfADataFolderBelongsToItsLiveFile() {
+        DataLoss loss = DataLoss.of(replaced(
+                container("old", "/db/wal/1 a OPEN BINARY", "/db/control b", "/db/trace c LOG", "/app/settings d"),
+                container("new")));
+
+        assertThat(loss.data()).extracting(File::path).containsExactly("/db/wal/1", "/db/control");
+    }
+
+    @Test
+    void aFileThatIsMadeAgainUnderAnotherNameIsNotMissed() {
+        DataLoss loss = DataLoss.of(
+                replaced(container("old"), container("old", "/app/x1 code"), container("new", "/app/x2 code")));
+
+        assertThat(loss.outcomes()).isEmpty();
+    }
+
+    @Test
+    void losingWhatMayBeDataIsNotCheckedAndNoFailure() {
+        DataLoss loss = DataLoss.of(replaced(container("old"), container("old", "/app/upload a"), container("new")));
+
+        assertThat(loss.findings(GROUP, false)).isEmpty();
+        assertThat(loss.notChecked(GROUP)).singleElement().asString().contains("/app/upload");
+        assertThat(loss.withData()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            ab INHERITED HELD,     true
+            ab INHERITED READ,     true
+            abc INHERITED WRITTEN, true
+            abc INHERITED,         false
+            xy INHERITED WRITTEN,  false
+            xyz HELD READ WRITTEN, false
+            """)
+    void aReplacementHasItsDataOnlyIfItTookUpTheOldFile(String after, boolean hasIt) {
+        DataLoss loss = DataLoss.of(replaced(volume("old", "/db/orders ab"), volume("new", "/db/orders " + after)));
+
+        assertThat(loss.withData().stream()).isEqualTo(hasIt ? List.of(true) : List.of());
+        assertThat(loss.notChecked(GROUP)).hasSize(hasIt ? 0 : 1);
+        assertThat(loss.findings(GROUP, false)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/mq/node@old/wal, /mq/node@new/wal, NAMED_AFTER_HOST", "/mq/17/wal, /mq/42/wal, NOT_USED"})
+    void aNewDatabaseBesideTheOldOneFailsThoughTheSettingsWereRead(String old, String fresh, Fate fate) {
+        DataLoss loss = DataLoss.of(replaced(
+                volume("old", old + " ab OPEN BINARY", "/mq/cookie c"),
+                volume("new", old + " ab INHERITED", fresh + " x OPEN BINARY", "/mq/cookie c INHERITED READ")));
+
+        assertThat(loss.files(fate)).extracting(File::path).containsExactly(old);
+        assertThat(failures(loss)).containsExactly("data-not-used");
+        assertThat(loss.withData()).contains(false);
+    }
+
+    @Test
+    void theNextSegmentOfAJournalIsNoNewDatabase() {
+        DataLoss loss = DataLoss.of(replaced(
+                volume("old", "/db/wal/1 ab OPEN BINARY"),
+                volume("new", "/db/wal/1 ab INHERITED", "/db/wal/2 x OPEN BINARY")));
+
+        assertThat(failures(loss)).isEmpty();
+    }
+
+    @Test
+    void aFileThatIsGoneIsAFailureUnlessOtherDataTookItsPlace() {
+        Disk before = volume("old", "/db/wal ab OPEN BINARY", "/db/table a BINARY");
+        DataLoss wiped = DataLoss.of(replaced(before, volume("new", "/db/table a", "/db/trace a LOG")));
+        DataLoss compacted = DataLoss.of(replaced(before, volume("new", "/db/snapshot abc BINARY")));
+        DataLoss checkpointed = DataLoss.of(replaced(before, volume("new", "/db/table abc INHERITED HELD")));
+
+        assertThat(failures(wiped)).containsExactly("data-shrunk");
+        assertThat(failures(compacted)).isEmpty();
+        assertThat(compacted.withData()).isEmpty();
+        assertThat(checkpointed.withData()).contains(true);
+    }
+
+    @Test
+    void aProcessThatWentOnHasItsData() {
+        Disk disk = volume("old", "/db/orders ab");
+
+        assertThat(DataLoss.of(replaced(disk, disk)).withData()).contains(true);
+    }
+
+    @Test
+    void anIgnoredFileMakesNoDataOfItsNeighbours() {
+        DiskRecord disks = replaced(container("old", "/db/wal a SYNCED", "/db/control b"), container("new"));
+
+        assertThat(DataLoss.of(disks, file -> file.path().equals("/db/wal")).data())
+                .isEmpty();
     }
 
     @Test
     void onlyTheUsersCheckMakesLostDataANote() {
-        Group group = TestingGroups.group("'Count':1");
+        DataLoss loss = DataLoss.of(replaced(container("old", "/db/wal a SYNCED"), container("new")));
 
-        assertThat(Findings.anyFailure(loss("other", "a").findings(group, false)))
-                .isTrue();
-        assertThat(loss("other", "a").findings(group, true))
-                .extracting(Finding::kind)
-                .containsExactly(Finding.NOTE);
+        assertThat(failures(loss)).containsExactly("data-left-behind");
+        assertThat(loss.findings(GROUP, true)).extracting(Finding::kind).containsExactly(Finding.NOTE);
     }
 
-    private static DataLoss loss(String storageAfter, @Nullable String after) {
-        return DataLoss.of(
-                Map.of(),
-                List.of(disk("old", "shared", Place.VOLUME, "/orders", "ab")),
-                List.of(disk("new", storageAfter, Place.VOLUME, "/orders", after)));
+    private static List<String> failures(DataLoss loss) {
+        return loss.findings(GROUP, false).stream()
+                .filter(finding -> finding.kind().equals(Finding.FAILURE))
+                .map(Finding::id)
+                .toList();
     }
 
-    private static Disk disk(String id, String storage, Place place, String path, @Nullable String content) {
-        return new Disk(
-                TestingJob.allocation(id, "g", "client", "running", Map.of()),
-                Set.of(storage),
-                content == null ? Map.of() : Map.of(path, new File(path, place, storage, content.length(), content)),
-                List.of());
+    private static Disk with(String id, Place place, String path, @Nullable String content, String signs) {
+        return content == null ? disk(id, place, id) : disk(id, place, id, path + " " + content + " " + signs);
     }
 }

@@ -1,0 +1,173 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.Disk.File;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.verdict.DataLoss.Fate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What to change so that a group keeps the data that it lost. */
+final class DataAdvice {
+    /** Where to mount a storage for files that have no folder of their own. */
+    private static final String NEW_FOLDER = "/data";
+
+    final List<Advice> advice = new ArrayList<>();
+    /** Why the data was lost, where no lines can keep it. */
+    final List<Finding> findings = new ArrayList<>();
+
+    private final Group group;
+
+    /** @param wasStopped whether Nomad stopped the instances in order, and so could copy their disks */
+    static DataAdvice of(Group group, DataLoss loss, boolean wasStopped) {
+        return new DataAdvice(group, loss.files(Fate.LEFT_BEHIND), loss.files(Fate.NAMED_AFTER_HOST), wasStopped);
+    }
+
+    /** For a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
+    static DataAdvice forTask(Group group, DiskRecord disks, String task, boolean wasStopped) {
+        DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task));
+        return loss.data().isEmpty()
+                ? new DataAdvice(group, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped)
+                : of(group, loss, wasStopped);
+    }
+
+    private DataAdvice(Group group, List<File> leftBehind, List<File> namedAfterHost, boolean wasStopped) {
+        this.group = group;
+        namedAfterHost.stream().map(File::task).distinct().forEach(this::hostName);
+        List<File> inContainers = leftBehind.stream()
+                .filter(file -> file.isInContainer() && !file.task().isEmpty())
+                .toList();
+        List<Home> homes = inContainers.stream().map(Home::of).distinct().toList();
+        boolean migrates = group.block().disk().migrates();
+        if (homes.size() == 1 && migrates && wasStopped) {
+            allocationData(homes.get(0));
+        } else {
+            homes.forEach(home -> volume(home, homes.size() == 1 ? "" : "-" + (homes.indexOf(home) + 1)));
+        }
+        List<Place> places = leftBehind.stream()
+                .filter(file -> !file.isInContainer() || file.task().isEmpty())
+                .map(File::place)
+                .toList();
+        if (wasStopped && !migrates && places.stream().anyMatch(Set.of(Place.DATA, Place.LOCAL)::contains)) {
+            ephemeralDisk();
+        } else if (!places.isEmpty()) {
+            stays(places.contains(Place.VOLUME) || places.contains(Place.HOST_PATH));
+        }
+    }
+
+    void addTo(Causes causes) {
+        causes.advice.addAll(advice);
+        causes.findings.addAll(findings);
+    }
+
+    /** A data folder in a task's container; empty for files that lie among those of the image. */
+    private record Home(String task, String folder) {
+        static Home of(File file) {
+            return new Home(file.task(), file.folder());
+        }
+
+        String destination() {
+            return folder.isEmpty() ? NEW_FOLDER : folder;
+        }
+
+        String problem() {
+            return folder.isEmpty()
+                    ? "Task " + task + " keeps data among the files of its image, and each start makes a new container."
+                            + " Let the program write to " + NEW_FOLDER + " instead."
+                    : "Task " + task + " keeps its data in " + folder + ", and each new container starts without that.";
+        }
+    }
+
+    private void volume(Home home, String suffix) {
+        String source = group.name() + "-data" + suffix;
+        advice.add(new Advice(
+                "volume",
+                home.problem() + " A host volume outlives the container. One client needs host_volume \"" + source
+                        + "\" in its configuration, with a folder that the task's user can write to; the group then runs only there."
+                        + (group.count() > 1 ? " Each instance needs a volume of its own." : ""),
+                """
+                group "%1$s" {
+                  volume "%2$s" {
+                    type   = "host"
+                    source = "%2$s"
+                  }
+                  task "%3$s" {
+                    volume_mount {
+                      volume      = "%2$s"
+                      destination = "%4$s"
+                    }
+                  }
+                }""".formatted(group.name(), source, home.task(), home.destination())));
+    }
+
+    /** Docker's driver binds a path in the allocation's folder even if the client allows no volumes. */
+    private void allocationData(Home home) {
+        boolean hasVolumes = group.block().tasks().stream()
+                .filter(task -> task.name().equals(home.task()))
+                .flatMap(task -> task.mounts().stream())
+                .anyMatch(mount -> mount.block().isEmpty());
+        String line = "volumes = [\"../alloc/data:" + home.destination() + "\"]";
+        advice.add(new Advice(
+                "volumes",
+                home.problem()
+                        + " The group's ephemeral_disk moves only alloc/data and local, so mount alloc/data there"
+                        + (hasVolumes ? ": add this entry to the task's volumes." : ".")
+                        + " Nomad cannot move it when a client is lost.",
+                inConfig(home.task(), line)));
+    }
+
+    private void hostName(String task) {
+        String name = group.name().replaceAll("[^A-Za-z0-9]+", "-");
+        String line = "hostname = \"" + name + (group.count() > 1 ? "-${NOMAD_ALLOC_INDEX}" : "") + "\"";
+        // Docker refuses a host name for a container that joins the network of another.
+        boolean joinsGroup = group.block().isInBridge()
+                && group.block().tasks().stream()
+                        .anyMatch(own ->
+                                own.name().equals(task) && own.networkMode().isEmpty());
+        advice.add(new Advice(
+                "hostname",
+                "Task " + task
+                        + " names its data after its host, and each new container has another name. Give it a fixed one.",
+                joinsGroup ? block("group \"" + group.name() + "\"", block("network", line)) : inConfig(task, line)));
+    }
+
+    private void ephemeralDisk() {
+        advice.add(new Advice(
+                "ephemeral_disk",
+                "Let Nomad copy alloc/data and local to the replacement. It cannot when a client is lost: data that must outlive"
+                        + " one belongs on shared storage or in a database.",
+                """
+                group "%s" {
+                  ephemeral_disk {
+                    sticky  = true
+                    migrate = true
+                  }
+                }""".formatted(group.name())));
+    }
+
+    private void stays(boolean isOnClient) {
+        findings.add(Findings.cause(
+                "data-stays",
+                isOnClient
+                        ? "A volume or path of a client stays there, whatever ephemeral_disk says, and Nomad may start the"
+                                + " replacement anywhere. Tie " + group
+                                + " to the client that has its data with a constraint, or use"
+                                + " storage that all clients share."
+                        : "Nomad moves only alloc/data and local, and only from a client that it can reach. Keep the data in a"
+                                + " volume and tie " + group
+                                + " to its client with a constraint, or use shared storage."));
+    }
+
+    private static String inConfig(String task, String line) {
+        return block("task \"" + task + "\"", block("config", line));
+    }
+
+    private static String block(String head, String body) {
+        return head + " {\n" + body.indent(2) + "}";
+    }
+}

@@ -1,0 +1,162 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.Disk.File;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.Disk.Sign;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which files of an instance are data: by what its tasks do with them, then by their content and place, and last by their names. */
+public final class DataFiles {
+    private static final Pattern OF_A_PROCESS =
+            Pattern.compile(".*(?:[./]pid|\\.sock|[./]lock|/hsperfdata_[^/]*/\\d+)");
+    private static final Pattern DISPOSABLE = Pattern.compile("(?i).*cache.*|(?:.*/)?(?:tmp|temp)/.*|.*\\.tmp");
+    private static final Pattern TEMPORARY = Pattern.compile("^(?:/var)?/tmp/");
+    private static final Pattern DATABASE = Pattern.compile("(?i).*\\.(?:db|sqlite3?|rdb|mdb)");
+    private static final Pattern OUTPUT =
+            Pattern.compile("(?i)(?:.*/)?logs?/.*|.*\\.(?:out|err)|.*(?:access|error|debug|std)[^/]*log[^/]*");
+    /** Where data is kept, such a file may be the journal of a database. */
+    private static final Pattern LOG = Pattern.compile("(?i).*[./]log(?:\\.[\\w.]+)?");
+
+    /** How much speaks for a file being data, from least to most. */
+    enum Weight {
+        /** Empty, or of use only to the process that made it. */
+        NOTHING,
+        /** A log, a cache or a temporary file. */
+        DISPOSABLE,
+        /** Written at the start, as settings are, and not used since. */
+        IDLE,
+        UNSURE,
+        DATA,
+        /** Data by what a process does with it. The rest of its data folder belongs to it. */
+        LIVE;
+
+        boolean isAtLeast(Weight other) {
+            return compareTo(other) >= 0;
+        }
+    }
+
+    private final Disk disk;
+    private final Disk atStart;
+    private final Map<String, Weight> weights = new HashMap<>();
+
+    /** @param atStart the instance's disk when it was first seen healthy */
+    public DataFiles(Disk disk, Disk atStart) {
+        this.disk = disk;
+        this.atStart = atStart;
+        disk.files()
+                .forEach((key, file) ->
+                        weights.put(key, weigh(file, atStart.files().get(key))));
+        List<File> live = disk.files().entrySet().stream()
+                .filter(entry -> weight(entry.getKey()) == Weight.LIVE)
+                .map(Map.Entry::getValue)
+                .filter(file -> !file.folder().isEmpty())
+                .toList();
+        disk.files().forEach((key, file) -> {
+            boolean mayBelong = weight(key) == Weight.IDLE
+                    || weight(key) == Weight.UNSURE
+                    || (weight(key) == Weight.DISPOSABLE && file.has(Sign.BINARY));
+            if (mayBelong && live.stream().anyMatch(file::liesWith)) {
+                weights.put(key, Weight.DATA);
+            }
+        });
+    }
+
+    Weight weight(String key) {
+        return weights.getOrDefault(key, Weight.NOTHING);
+    }
+
+    /** Whether one of the files is data, or may be. */
+    public boolean mayHoldData() {
+        return weights.values().stream().anyMatch(weight -> weight.isAtLeast(Weight.UNSURE));
+    }
+
+    /** Whether a file that is no log has changed since the instance was first seen healthy. */
+    public boolean haveChanged() {
+        return disk.files().entrySet().stream()
+                .anyMatch(entry -> weight(entry.getKey()) != Weight.NOTHING
+                        && !entry.getValue().has(Sign.LOG)
+                        && hasChanged(entry.getKey(), entry.getValue()));
+    }
+
+    boolean hasChanged(String key, File file) {
+        File earlier = atStart.files().get(key);
+        return earlier == null || !earlier.hasContentOf(file);
+    }
+
+    /** Whether a new file is data, or may be. */
+    static boolean mayBeData(File file) {
+        return weigh(file, null).isAtLeast(Weight.UNSURE);
+    }
+
+    /** @param earlier the file when its instance was first seen healthy */
+    private static Weight weigh(File file, @Nullable File earlier) {
+        boolean hasGrown = earlier != null && earlier.size() < file.size();
+        boolean hasLogName = !file.has(Sign.BINARY)
+                && (matches(OUTPUT, file) || (matches(LOG, file) && (file.has(Sign.DATED) || !isPlaceForData(file))));
+        if (file.size() == 0) {
+            return Weight.NOTHING;
+        }
+        // Some loggers sync, too, such as Erlang's.
+        if (file.has(Sign.LOG) || (file.has(Sign.DATED) && hasLogName)) {
+            boolean mayBeJournal = file.has(Sign.SYNCED) && isPlaceForData(file) && !hasLogName && !matches(LOG, file);
+            return mayBeJournal ? Weight.UNSURE : Weight.DISPOSABLE;
+        }
+        if (file.has(Sign.SYNCED)) {
+            return Weight.LIVE;
+        }
+        if (matches(OF_A_PROCESS, file)) {
+            return Weight.NOTHING;
+        }
+        if (file.has(Sign.BINARY) && file.has(Sign.OPEN)) {
+            return hasGrown || !hasDisposableName(file) ? Weight.LIVE : Weight.UNSURE;
+        }
+        // Processes also map files only to share memory.
+        if (file.has(Sign.MAPPED)) {
+            return isPlaceForData(file) && !hasDisposableName(file) ? Weight.LIVE : Weight.UNSURE;
+        }
+        if (hasLogName || hasDisposableName(file)) {
+            return Weight.DISPOSABLE;
+        }
+        // A log, or a list of events.
+        if (file.has(Sign.DATED) && (file.has(Sign.OPEN) || file.place() == Place.OTHER)) {
+            return hasGrown || file.has(Sign.OPEN) ? Weight.UNSURE : Weight.DISPOSABLE;
+        }
+        boolean hasChanged = earlier == null || !earlier.hasContentOf(file);
+        if (isPlaceForData(file) || matches(DATABASE, file)) {
+            return hasChanged || file.place() == Place.VOLUME ? Weight.DATA : Weight.UNSURE;
+        }
+        // A new file in a container may be an upload, or compiled code. One that is overwritten may be a state, or a
+        // heartbeat.
+        if (hasGrown || (earlier == null && file.place() != Place.OTHER)) {
+            return Weight.DATA;
+        }
+        return hasChanged ? Weight.UNSURE : Weight.IDLE;
+    }
+
+    private static boolean isPlaceForData(File file) {
+        return switch (file.place()) {
+            case DATA, VOLUME, UNNAMED_VOLUME -> true;
+            case HOST_PATH -> !TEMPORARY.matcher(file.path()).find();
+            case LOCAL, OTHER -> false;
+        };
+    }
+
+    private static boolean hasDisposableName(File file) {
+        // A task without a file system of its own can write to few other places.
+        return DISPOSABLE
+                .matcher(
+                        file.place() == Place.HOST_PATH
+                                ? TEMPORARY.matcher(file.path()).replaceFirst("")
+                                : file.path())
+                .matches();
+    }
+
+    private static boolean matches(Pattern name, File file) {
+        return name.matcher(file.path()).matches();
+    }
+}

@@ -1,0 +1,66 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.jobs.testing.TestingJob;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.Disk.File;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.Disk.Sign;
+import io.nonet.trial.internal.round.DiskRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The disks of a task {@code db}, whose host name is the id of its allocation. */
+final class TestingDisks {
+    private TestingDisks() {}
+
+    /** @param files each as {@code PATH CONTENT SIGN…}; the data folder is the first part of the path */
+    static Disk disk(String id, Place place, String storage, String... files) {
+        return new Disk(
+                TestingJob.allocation(id, "g", "client", "running", Map.of()),
+                Set.of(storage),
+                Stream.of(files)
+                        .map(text -> file(place, storage, List.of(text.trim().split(" +"))))
+                        .collect(Collectors.toMap(File::path, file -> file)),
+                List.of(),
+                Map.of("db", id),
+                Set.of());
+    }
+
+    static Disk container(String id, String... files) {
+        return disk(id, Place.OTHER, "client container " + id, files);
+    }
+
+    static Disk volume(String id, String... files) {
+        return disk(id, Place.VOLUME, "volume", files);
+    }
+
+    /** An instance whose files have not changed since its start, and its replacement. */
+    static DiskRecord replaced(Disk before, Disk after) {
+        return replaced(before, before, after);
+    }
+
+    static DiskRecord replaced(Disk atStart, Disk before, Disk after) {
+        return new DiskRecord(
+                Map.of(before.allocation().id(), atStart),
+                List.of(new DiskRecord.Change(List.of(before), List.of(after))),
+                true,
+                Optional.empty());
+    }
+
+    private static File file(Place place, String storage, List<String> words) {
+        String path = words.get(0);
+        return new File(
+                path,
+                place,
+                storage,
+                words.get(1).length(),
+                words.get(1),
+                "db",
+                path.substring(0, Math.max(0, path.indexOf('/', 1))),
+                words.stream().skip(2).map(Sign::valueOf).collect(Collectors.toSet()));
+    }
+}
