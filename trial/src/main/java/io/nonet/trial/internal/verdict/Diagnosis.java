@@ -38,13 +38,12 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         }
         cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
-        DataLoss loss = DataLoss.of(seen.disks());
-        causes.lostData(loss, wasStopped);
-        causes.advice.addAll(new GroupData(round, seen).advice());
+        GroupData data = new GroupData(round, seen);
+        data.explain(causes);
         boolean onlyTheCheckFailed = checkFailed
                 && !hasSuffered
                 && causes.findings.isEmpty()
-                && loss.data().isEmpty();
+                && data.files.data().isEmpty();
         if (onlyTheCheckFailed && wasStopped && seen.seen().size() > group.count()) {
             traffic().stream().findFirst().ifPresent(some -> causes.weakCheck(some.probe()));
         }

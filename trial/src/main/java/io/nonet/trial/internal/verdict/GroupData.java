@@ -1,7 +1,10 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
@@ -12,7 +15,6 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ final class GroupData {
 
     private final RoundRecord round;
     private final Group group;
+    private final DiskRecord disks;
     /** That of the services that got records, and are no caches. */
     private final List<Traffic> written;
 
@@ -35,17 +38,39 @@ final class GroupData {
                 .filter(some ->
                         some.writes().isPresent() && !isCache(some.probe().service()))
                 .toList();
-        this.files = DataLoss.of(seen.disks());
+        this.disks = seen.disks();
+        this.files = DataLoss.of(
+                disks,
+                file -> isCache(file)
+                        || writes().anyMatch(one -> one.task().equals(file.task())
+                                && one.areAllThere().orElse(false)));
     }
 
     /** Whether a finding shows a loss that no trouble in the cluster can explain. */
     static boolean isLoss(Finding finding) {
         return finding.kind().equals(Finding.FAILURE)
-                && Set.of(LOST, DataLoss.ID).contains(finding.id());
+                && (finding.id().equals(LOST) || DataLoss.IDS.contains(finding.id()));
     }
 
     private boolean isCache(String service) {
         return round.limits().caches().contains(service);
+    }
+
+    /** Whether a file lies in a cache, or is of a service that is one. Unless its task is known, that has all files of its group. */
+    private boolean isCache(Disk.File file) {
+        return round.limits().isInCache(file.path())
+                || group.services().stream()
+                        .filter(service -> isCache(service.name()))
+                        .anyMatch(service ->
+                                taskOf(service).map(file.task()::equals).orElse(true));
+    }
+
+    private Optional<String> taskOf(ServiceBlock service) {
+        return round.trafficOf(group).stream()
+                .filter(some -> some.probe().service().equals(service.name()))
+                .flatMap(some -> some.writes().map(Writes::task).stream())
+                .findFirst()
+                .or(service::task);
     }
 
     private Stream<Writes> writes() {
@@ -88,13 +113,21 @@ final class GroupData {
         return Findings.failure(LOST, counts + ", " + writes.lost() + " lost." + ifCache);
     }
 
-    /** The settings that explain lost records, if a server crashed. */
-    List<Advice> advice() {
-        return writes().filter(writes -> writes.lost() > 0
-                        && !writes.looksLikeACache()
-                        && !round.impact().stopsInstances())
-                .flatMap(writes -> writes.weakness().map(weakness -> advice(writes.task(), weakness)).stream())
-                .toList();
+    /** Adds what would have kept the data. */
+    void explain(Causes causes) {
+        boolean wasStopped = round.impact().stopsInstances();
+        DataAdvice.of(group, files, wasStopped).addTo(causes);
+        writes().filter(writes -> writes.lost() > 0 && !writes.looksLikeACache())
+                .forEach(writes -> {
+                    if (files.data().stream().noneMatch(file -> file.task().equals(writes.task()))) {
+                        DataAdvice.forTask(group, disks, writes.task(), wasStopped)
+                                .addTo(causes);
+                    }
+                    // A server that is stopped in order saves all that it has.
+                    writes.weakness()
+                            .filter(any -> !wasStopped)
+                            .ifPresent(weakness -> causes.advice.add(advice(writes.task(), weakness)));
+                });
     }
 
     private Advice advice(String task, Writes.Weakness weakness) {

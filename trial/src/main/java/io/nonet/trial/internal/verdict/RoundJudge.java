@@ -351,10 +351,20 @@ public final class RoundJudge {
     private void noteIgnoredSignals(GroupRecord seen) {
         Group group = seen.group();
         for (String task : new TaskEvents(group, seen.before(), seen.seen()).killedAfterTimeout()) {
-            findings.add(Findings.note(
-                    "ignored-stop-signal",
-                    "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. The usual cause is a shell that starts the program without exec, and so keeps the signal from it."
-                            .formatted(task, group, Phrases.seconds(group.killTimeout(task)))));
+            boolean isShell = seen.disks().changes().stream()
+                    .flatMap(change -> change.before().stream())
+                    .anyMatch(disk -> disk.shells().contains(task));
+            findings.add(
+                    Findings.note(
+                            "ignored-stop-signal",
+                            "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
+                                    .formatted(
+                                            task,
+                                            group,
+                                            Phrases.seconds(group.killTimeout(task)),
+                                            isShell
+                                                    ? "Its first process is a shell, which keeps the signal to itself: start the program with exec."
+                                                    : "The usual cause is a shell that starts the program without exec. Else the program has no handler for the signal, or needs longer.")));
         }
     }
 
