@@ -33,8 +33,8 @@ public final class ClusterWatch implements AutoCloseable {
 
     /** @param control does a little work on the cluster's host */
     public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed, Supplier<Optional<Relay.Work>> control) {
-        HostLoad ofCluster = new HostLoad();
-        HostLoad ofNonet = new HostLoad();
+        HostLoad ofCluster = HostLoad.ofCluster();
+        HostLoad ofNonet = HostLoad.ofNonet();
         this.cluster = cluster;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()

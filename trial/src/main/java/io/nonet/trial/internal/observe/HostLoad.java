@@ -19,14 +19,28 @@ public final class HostLoad {
     private static final Duration WORK = Duration.ofMillis(20);
     /** So many in a row: the start of a job takes the processors for a moment, too. */
     private static final int SAMPLES = 10;
-    /** For them together, which is fifteen times what they need. A request fails after so long. */
-    private static final Duration TOO_LONG = Limits.DEFAULT.requestTimeout();
 
     private final Deque<Relay.Work> latest = new ArrayDeque<>();
+    /** For all samples together. */
+    private final Duration tooLong;
+
+    private HostLoad(Duration tooLong) {
+        this.tooLong = tooLong;
+    }
+
+    /** For the relay's work, which may take fifteen times what it needs: a request fails after so long. */
+    static HostLoad ofCluster() {
+        return new HostLoad(Limits.DEFAULT.requestTimeout());
+    }
+
+    /** For {@link #workHere}, which may take twice that: Nonet's clients need little time, and do not slow a job down. */
+    static HostLoad ofNonet() {
+        return new HostLoad(Limits.DEFAULT.requestTimeout().multipliedBy(2));
+    }
 
     /** Measures the cluster's host now, where nobody has watched. Returns words if it is too busy. */
     public static Optional<String> measure(Cluster cluster) {
-        HostLoad load = new HostLoad();
+        HostLoad load = ofCluster();
         try (Relay relay = Relay.start(cluster)) {
             return Stream.generate(relay::work)
                     .limit(SAMPLES)
@@ -54,7 +68,7 @@ public final class HostLoad {
         }
         Duration needed = latest.stream().map(Relay.Work::needed).reduce(Duration.ZERO, Duration::plus);
         Duration taken = latest.stream().map(Relay.Work::taken).reduce(Duration.ZERO, Duration::plus);
-        return taken.compareTo(TOO_LONG) > 0
+        return taken.compareTo(tooLong) > 0
                 ? Optional.of("a sound control beside it took " + Phrases.seconds(taken) + " for work of "
                         + Phrases.seconds(needed))
                 : Optional.empty();

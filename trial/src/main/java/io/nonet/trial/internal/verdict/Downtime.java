@@ -144,7 +144,8 @@ final class Downtime {
     /** The longest first. */
     private List<Phase> named() {
         return phases.keySet().stream()
-                .filter(phase -> phase != Phase.OTHER && of(phase).compareTo(TO_NAME) >= 0)
+                .filter(phase -> phase == Phase.CLIENT_AWAY
+                        || (phase != Phase.OTHER && of(phase).compareTo(TO_NAME) >= 0))
                 .sorted(Comparator.comparing((Phase phase) -> of(phase)).reversed())
                 .toList();
     }
@@ -170,7 +171,8 @@ final class Downtime {
             case HEARTBEAT ->
                 "Nomad's servers waited for its client's heartbeat (their min_heartbeat_ttl and heartbeat_grace, which no job can change)";
             case CLIENT_AWAY ->
-                "it waited for " + Phrases.some(clients(seen.after())) + ", which lasts as long as that client is away";
+                "it waited for " + Phrases.some(clients(seen.after()))
+                        + ", which in reality lasts as long as that client is away";
             case RESTART_DELAY ->
                 "Nomad waited before it restarted the task (restart.delay, by default 15 s and up to a quarter more)";
             case RESCHEDULE_DELAY -> "Nomad waited before it replaced the instance (reschedule.delay, by default 30 s)";

@@ -19,7 +19,7 @@ class HostLoadTest {
         "20 20 600 600 600 600 600, true"
     })
     void aHostIsTooBusyIfTheControlIsSlowForAWhile(String millis, boolean isTooBusy) {
-        HostLoad load = new HostLoad();
+        HostLoad load = HostLoad.ofCluster();
 
         List<String> found = Stream.of(millis.split(" ", -1))
                 .map(taken -> new Relay.Work(Duration.ofMillis(20), Duration.ofMillis(Long.parseLong(taken))))
