@@ -150,7 +150,7 @@ public final class RunningTask {
         }
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

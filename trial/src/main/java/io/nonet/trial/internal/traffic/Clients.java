@@ -76,6 +76,7 @@ public final class Clients implements AutoCloseable {
 
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final Map<ServiceProbe, Sender> senders = new LinkedHashMap<>();
+    private final Map<ServiceProbe, Supplier<Sender>> starts = new HashMap<>();
     private final Map<ServiceProbe, KeptClients> kept = new HashMap<>();
     private final Map<ServiceProbe, WriteClient> writers = new LinkedHashMap<>();
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
@@ -118,15 +119,20 @@ public final class Clients implements AutoCloseable {
             Duration own = probe.speaksHttp() && !probe.call().tls() && !probe.hasSidecar()
                     ? pause
                     : pause.multipliedBy(SLOWER);
-            senders.put(
+            starts.put(
                     probe,
-                    Sender.of(
+                    () -> Sender.of(
                             ServiceTraffic.of(probe.service(), Collections.nCopies(PER_PROBE, client), own, timeline)));
+            resume(probe);
             if (probe.isRequest() && probe.through().isEmpty()) {
                 connectors.put(probe, client);
             }
         }
         return longest;
+    }
+
+    private void resume(ServiceProbe probe) {
+        senders.put(probe, requireNonNull(starts.get(probe)).get());
     }
 
     /** Empty unless the service is slow. */
@@ -156,14 +162,18 @@ public final class Clients implements AutoCloseable {
 
     /** Writes numbered records to those of the services that are databases or brokers, in place of mere connections. */
     public void startWrites(Duration timeout) {
-        stores.find(List.copyOf(senders.keySet()), timeout);
+        List<ServiceProbe> sent = List.copyOf(senders.keySet());
+        List<ServiceProbe> connections =
+                sent.stream().filter(probe -> !probe.isRequest()).toList();
+        // MySQL blocks a host after a hundred connections without a login.
+        connections.forEach(this::stop);
+        stores.find(sent, timeout);
+        connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> new Story(cluster.timeline())
                 .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
         stores.found.forEach((asked, client) -> {
             ServiceProbe probe = asked.writing(client.ledger.protocol());
-            if (!asked.isRequest()) {
-                stop(asked);
-            }
+
             writers.put(probe, client);
             connectors.put(probe, client);
             senders.put(

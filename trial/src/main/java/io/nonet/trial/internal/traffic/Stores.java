@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the databases and brokers among the services, and logs in to them. Only an allocation of the trial's own jobs can be one. */
@@ -30,6 +32,8 @@ final class Stores implements AutoCloseable {
     private final Targets targets;
     private final Function<ServiceProbe, Dialer> dialers;
     private final Map<Target, Forwarder> ways = new ConcurrentHashMap<>();
+    /** By the ids of allocations. */
+    private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
 
     /** The clients of the services that take records. */
     final Map<ServiceProbe, WriteClient> found = new LinkedHashMap<>();
@@ -80,7 +84,8 @@ final class Stores implements AutoCloseable {
 
     /** Returns why it cannot be told yet what a service is. */
     private Optional<String> tryToLogIn(ServiceProbe probe, Duration timeout) {
-        List<Target> listed = targets.listed(probe, "").get();
+        Supplier<List<Target>> own = targets.listed(probe, () -> instances(probe), "");
+        List<Target> listed = own.get();
         if (listed.isEmpty()) {
             return Optional.of("no instance is listed");
         }
@@ -89,10 +94,8 @@ final class Stores implements AutoCloseable {
                 .address();
         try {
             Ledger.open(() -> tasks(probe), way.apply(listed.get(0)), jobs.instances(probe.service()), timeout)
-                    .ifPresent(ledger -> take(
-                            probe,
-                            new WriteClient(ledger, way, targets.listed(probe, ""), cluster.timeline()::nanos),
-                            listed));
+                    .ifPresent(ledger ->
+                            take(probe, new WriteClient(ledger, way, own, cluster.timeline()::nanos), listed));
         } catch (Ledger.Refused e) {
             refused.put(probe, "it speaks " + e.protocol() + ", but " + e.getMessage());
         } catch (IOException e) {
@@ -115,15 +118,33 @@ final class Stores implements AutoCloseable {
                         () -> found.put(probe, client));
     }
 
-    /** Those of the first instance that is listed. */
+    /** Without those of another job whose service has the same name. */
+    private List<Discovery.Instance> instances(ServiceProbe probe) {
+        List<Discovery.Instance> listed = targets.instances(probe).get();
+        try {
+            if (listed.stream().anyMatch(one -> !isOwn.containsKey(one.allocation()))) {
+                jobs.all.forEach(job -> job.running.allocations().forEach(one -> isOwn.put(one.id(), true)));
+                listed.forEach(one -> isOwn.putIfAbsent(one.allocation(), false));
+            }
+        } catch (ClientException e) {
+            // The next write asks again.
+        }
+        return listed.stream()
+                .filter(one -> isOwn.getOrDefault(one.allocation(), false))
+                .toList();
+    }
+
+    /** Those of the first instance that is listed; only one if the service belongs to a task. */
     private List<RunningTask> tasks(ServiceProbe probe) {
-        Optional<String> id =
-                targets.instances(probe).get().stream().findFirst().map(Discovery.Instance::allocation);
+        Optional<String> id = instances(probe).stream().findFirst().map(Discovery.Instance::allocation);
         return jobs.running().stream()
                 .filter(allocation -> id.equals(Optional.of(allocation.id())))
                 .flatMap(allocation -> groups(probe)
                         .filter(group -> group.has(allocation))
                         .flatMap(group -> RunningTask.of(cluster, group.block(), allocation).stream()))
+                .filter(task -> probe.registrations().stream()
+                        .anyMatch(service ->
+                                service.task().map(task.name()::equals).orElse(true)))
                 .toList();
     }
 

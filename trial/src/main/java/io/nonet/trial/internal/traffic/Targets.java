@@ -66,7 +66,11 @@ final class Targets {
      * @param port a label or a number; empty for the service's own
      */
     Supplier<List<Target>> listed(ServiceProbe probe, String port) {
-        Supplier<List<Instance>> instances = instances(probe);
+        return listed(probe, instances(probe), port);
+    }
+
+    /** The same for some of them. */
+    Supplier<List<Target>> listed(ServiceProbe probe, Supplier<List<Instance>> instances, String port) {
         NomadClient nomad = nomadOf(probe.service());
         return () -> instances.get().stream()
                 .flatMap(instance -> port(nomad, instance, port).stream()

@@ -41,6 +41,9 @@ final class Downtime {
 
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
 
+    /** Nomad refuses a shorter delay. */
+    private static final Duration SHORTEST_RESCHEDULE = Duration.ofSeconds(5);
+
     private enum Phase {
         SHUTDOWN_DELAY,
         STOPPING,
@@ -122,7 +125,10 @@ final class Downtime {
                 case "Terminated", "Killed" -> begins.put(at, between);
                 case "Not Restarting" -> begins.put(at, Phase.RESCHEDULE_DELAY);
                 case "Restarting" -> {
-                    restarted.add(one.task());
+                    // Once its attempts are used up, a task waits for the end of their interval instead.
+                    if (!event.details().getOrDefault("restart_reason", "").contains("Exceeded")) {
+                        restarted.add(one.task());
+                    }
                     begins.put(at, Phase.RESTART_DELAY);
                     begins.put(at + Long.parseLong(event.details().getOrDefault("start_delay", "0")), Phase.PREPARING);
                 }
@@ -192,9 +198,19 @@ final class Downtime {
                 .max(Comparator.comparing(CheckBlock::interval));
     }
 
-    /** What shortens the long phases. */
+    /** What shortens the long phases. Nothing does while it depends on its client. */
     List<Advice> advice() {
+        if (waitedForItsClient) {
+            return List.of();
+        }
         List<Advice> advice = new ArrayList<>();
+        if (of(Phase.RESCHEDULE_DELAY).compareTo(SHORTEST_RESCHEDULE.plus(TO_MEND)) >= 0) {
+            advice.add(change(
+                    "reschedule",
+                    "Replace a failed instance as soon as Nomad allows. It waited "
+                            + Phrases.seconds(of(Phase.RESCHEDULE_DELAY)) + ".",
+                    "reschedule {\n  delay = \"" + SHORTEST_RESCHEDULE.toSeconds() + "s\"\n}"));
+        }
         if (isLong(Phase.RESTART_DELAY)) {
             restarted.forEach(task -> advice.add(change(
                     "restart",

@@ -268,7 +268,8 @@ public final class RoundJudge {
         } else if (impact.stopsInstances() && some.requests().failed().isEmpty()) {
             SlowAnswers.of(some.requests()).ifPresent(slow -> job.groups().stream()
                     .filter(seen -> !seen.wasSpared() && probe.reaches(seen.group()))
-                    .forEach(seen -> slow.tooFew(seen.group()).ifPresent(findings::add)));
+                    .forEach(seen -> slow.tooFew(seen.group(), SlowAnswers.Stop.of(round, seen))
+                            .ifPresent(findings::add)));
         }
     }
 
@@ -344,7 +345,9 @@ public final class RoundJudge {
         }
         boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
         findings.addAll(new GroupData(round, seen).findings(checkPassed));
-        noteIgnoredSignals(seen);
+        if (!job.substitutes().standIns()) {
+            noteIgnoredSignals(seen);
+        }
         seen.copies().filter(copies -> !copies.longest().isZero()).ifPresent(copies -> noteCopies(group, copies));
     }
 

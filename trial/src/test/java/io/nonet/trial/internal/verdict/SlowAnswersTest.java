@@ -6,6 +6,7 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +23,18 @@ class SlowAnswersTest {
     void aYesNeedsRequestsUnderWayOrADelayThatOutlastsThem(int secondsApart, int delay, boolean isTooFew) {
         SlowAnswers slow = SlowAnswers.of(requests(secondsApart, ANSWER)).orElseThrow();
 
-        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND))
+        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND), List.of())
+                        .isPresent())
+                .isEqualTo(isTooFew);
+    }
+
+    /** The last request begins at 48 s, and ends at 56 s. */
+    @ParameterizedTest
+    @CsvSource({"50, false", "57, true", "30, true"})
+    void anAnswerAfterTheStopSignalIsEnough(int stoppedAt, boolean isTooFew) {
+        SlowAnswers slow = SlowAnswers.of(requests(8, ANSWER)).orElseThrow();
+
+        assertThat(slow.tooFew(TestingGroups.group("'Count':2"), List.of(new SlowAnswers.Stop("a", stoppedAt * SECOND)))
                         .isPresent())
                 .isEqualTo(isTooFew);
     }
@@ -40,7 +52,7 @@ class SlowAnswersTest {
     })
     void onlyARequestThatBrokeOffLateWasCutOff(int millis, String error, boolean isCutOff) {
         Requests good = requests(1, ANSWER);
-        Answered failed = new Answered("a", SECOND, Duration.ofMillis(millis), "", Optional.of(error));
+        Answered failed = new Answered("a 10.0.0.1:80", SECOND, Duration.ofMillis(millis), "", Optional.of(error));
         Requests all = Requests.of(good.probe(), Stream.concat(good.all().stream(), Stream.of(failed)), 0, good.to());
 
         assertThat(SlowAnswers.of(all).orElseThrow().cutOff().isPresent()).isEqualTo(isCutOff);
@@ -48,7 +60,7 @@ class SlowAnswersTest {
 
     private static Requests requests(int secondsApart, Duration answer) {
         Stream<Answered> all = IntStream.range(0, 60 / secondsApart)
-                .mapToObj(i -> new Answered("a", i * secondsApart * SECOND, answer, "", Optional.empty()));
+                .mapToObj(i -> new Answered("a 10.0.0.1:80", i * secondsApart * SECOND, answer, "", Optional.empty()));
         return Requests.of(TestingGroups.probe("{'Type':'http'}"), all, 0, 60 * SECOND);
     }
 }
