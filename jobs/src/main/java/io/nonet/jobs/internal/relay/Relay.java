@@ -51,7 +51,7 @@ public final class Relay implements Dialer, AutoCloseable {
     private volatile InetSocketAddress address;
     private final List<Runnable> stops = new CopyOnWriteArrayList<>();
     /** The node that it runs on; empty if it is beside the cluster. */
-    private Optional<NodeSpec> host = Optional.empty();
+    private volatile Optional<NodeSpec> host = Optional.empty();
 
     private int port = FIRST_PORT;
     private final AtomicLong failures = new AtomicLong();
@@ -190,8 +190,9 @@ public final class Relay implements Dialer, AutoCloseable {
      *
      * @param needed the processor's time for it
      * @param taken how long that lasted there
+     * @param toSave how long it then waited until a byte was on the disk
      */
-    public record Work(Duration needed, Duration taken) {}
+    public record Work(Duration needed, Duration taken, Duration toSave) {}
 
     /** Has its other end do a little work; empty if that does not answer. */
     public Optional<Work> work() {
@@ -199,15 +200,18 @@ public final class Relay implements Dialer, AutoCloseable {
             socket.connect(address, (int) LIMIT.toMillis());
             socket.setSoTimeout((int) LIMIT.toMillis());
             socket.getOutputStream().write("work\n".getBytes(US_ASCII));
-            Matcher answer = Pattern.compile("(\\d+) (\\d+)\n")
+            Matcher answer = Pattern.compile("(\\d+) (\\d+) (\\d+)\n")
                     .matcher(new String(socket.getInputStream().readAllBytes(), US_ASCII));
             return answer.matches()
                     ? Optional.of(new Work(
                             Duration.ofMillis(Long.parseLong(answer.group(1))),
-                            Duration.ofMillis(Long.parseLong(answer.group(2)))))
+                            Duration.ofMillis(Long.parseLong(answer.group(2))),
+                            Duration.ofMillis(Long.parseLong(answer.group(3)))))
                     : Optional.empty();
         } catch (IOException e) {
-            return Optional.empty();
+            // On a node it may have lost its power.
+            boolean isStalled = e instanceof SocketTimeoutException && host.isEmpty();
+            return Optional.of(new Work(Duration.ZERO, LIMIT, Duration.ZERO)).filter(any -> isStalled);
         }
     }
 

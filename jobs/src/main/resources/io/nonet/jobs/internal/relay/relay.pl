@@ -4,7 +4,8 @@
 # refused, or "t" if nobody answered within 1.5 s, in which Linux has asked twice. After the client's last byte, the other side may go on
 # until it has been silent for LINGER seconds.
 #
-# For the line "work", a child uses 20 ms of a processor's time, and answers "NEEDED TAKEN" in milliseconds: how busy the machine is.
+# For the line "work", a child uses 20 ms of a processor's time, and puts a byte on the disk. It answers "NEEDED TAKEN TO_SAVE" in
+# milliseconds, which tells how busy the machine is.
 #
 # One process serves all connections and never waits for one, so only the limit of open files bounds their number.
 use strict;
@@ -101,7 +102,11 @@ sub work {
     close $_ for $server, grep { $_ && $_ != $client } map { @$_{qw(client service)} } @links;
     my $needed;
     1 while ($needed = clock_gettime(CLOCK_PROCESS_CPUTIME_ID)) < 0.02;
-    syswrite $client, sprintf "%d %d\n", 1000 * $needed, 1000 * (clock_gettime(CLOCK_MONOTONIC) - $begin);
+    my $done = clock_gettime(CLOCK_MONOTONIC);
+    if (open my $file, '+>', undef) {
+        syswrite($file, '.') && $file->sync;
+    }
+    syswrite $client, sprintf "%d %d %d\n", map { 1000 * $_ } $needed, $done - $begin, clock_gettime(CLOCK_MONOTONIC) - $done;
     _exit(0);
 }
 

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.observe;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.trial.internal.round.Limits;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Tells from the times of a sound control whether a host is too busy to judge a job on. Not thread-safe. */
 public final class HostLoad {
@@ -19,6 +21,9 @@ public final class HostLoad {
     private static final Duration WORK = Duration.ofMillis(20);
     /** So many in a row: the start of a job takes the processors for a moment, too. */
     private static final int SAMPLES = 10;
+
+    /** A database waits as long before it acknowledges a write. */
+    private static final Duration LONGEST_SAVE = Duration.ofSeconds(2);
 
     private final Deque<Relay.Work> latest = new ArrayDeque<>();
     /** For all samples together. */
@@ -46,6 +51,8 @@ public final class HostLoad {
                     .limit(SAMPLES)
                     .flatMap(work -> work.flatMap(load::add).stream())
                     .findFirst();
+        } catch (ConditionTimeoutException | MachineException e) {
+            return Optional.of("a sound control beside it did not start either");
         }
     }
 
@@ -57,11 +64,14 @@ public final class HostLoad {
         while (threads.getCurrentThreadCpuTime() - used < WORK.toNanos()) {
             Thread.onSpinWait();
         }
-        return new Relay.Work(WORK, timeline.since(begin));
+        return new Relay.Work(WORK, timeline.since(begin), Duration.ZERO);
     }
 
     /** Takes one more time. Returns words if the host is too busy. */
     Optional<String> add(Relay.Work work) {
+        if (work.toSave().compareTo(LONGEST_SAVE) > 0) {
+            return Optional.of("a sound control beside it waited " + Phrases.seconds(work.toSave()) + " for the disk");
+        }
         latest.addLast(work);
         if (latest.size() > SAMPLES) {
             latest.removeFirst();

@@ -92,6 +92,15 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                 .plus(block.shutdownDelay());
     }
 
+    /** A task's own {@code shutdown_delay}, which Nomad waits for between its event {@code Killing} and the signal. */
+    public Duration shutdownDelay(String task) {
+        return block.tasks().stream()
+                .filter(own -> own.name().equals(task))
+                .map(TaskBlock::shutdownDelay)
+                .findFirst()
+                .orElse(Duration.ZERO);
+    }
+
     /** How long Nomad lets a task take to stop. */
     public Duration killTimeout(String task) {
         return block.tasks().stream()

@@ -46,13 +46,15 @@ public record RoundRecord(
      * @param kept the connections that were kept open beside them
      * @param writes empty unless the probe writes records
      * @param noWrites why a server that Nonet knows got no records
+     * @param isPaced whether the service was found slow, and so got requests at a pace
      */
     public record Traffic(
             Requests requests,
             Optional<String> stillFailing,
             List<KeptConnection> kept,
             Optional<Writes> writes,
-            Optional<String> noWrites) {
+            Optional<String> noWrites,
+            boolean isPaced) {
         public Traffic {
             kept = List.copyOf(kept);
         }

@@ -56,14 +56,21 @@ public final class Ledger {
         private static final long serialVersionUID = 1L;
 
         private final String protocol;
+        private final String task;
 
-        Refused(String protocol, String message) {
+        Refused(String protocol, String task, String message) {
             super(message);
+            this.task = task;
             this.protocol = protocol;
         }
 
         public String protocol() {
             return protocol;
+        }
+
+        /** The name of the task that runs the server. */
+        public String task() {
+            return task;
         }
     }
 
@@ -150,7 +157,7 @@ public final class Ledger {
                         }
                     }
                 }
-                problems.add(problem(protocol, candidates, failures));
+                problems.add(problem(protocol, task, candidates, failures));
             }
         }
         if (problems.isEmpty()) {
@@ -168,7 +175,8 @@ public final class Ledger {
     }
 
     /** Why none of these logins could write. */
-    private static IOException problem(Protocol protocol, List<Login> logins, List<Failure> failures) {
+    private static IOException problem(
+            Protocol protocol, RunningTask task, List<Login> logins, List<Failure> failures) {
         Failure last = failures.get(failures.size() - 1);
         if (last.kind() == Failure.Kind.UNAVAILABLE) {
             return last;
@@ -178,7 +186,7 @@ public final class Ledger {
                 .map(Failure::words)
                 .findFirst()
                 .orElseGet(() -> refusal(logins));
-        return new Refused(protocol.name(), words);
+        return new Refused(protocol.name(), task.name(), words);
     }
 
     private static String refusal(List<Login> logins) {

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,21 +100,24 @@ public final class Clients implements AutoCloseable {
      * Starts the clients of these probes.
      *
      * @param given the user's limit for a request; without one a slow service gets as long as it needs
-     * @return the longest limit that a request has
+     * @return the limit that all requests have
      */
     public Duration start(List<ServiceProbe> probes, Optional<Duration> given) {
         Timeline timeline = cluster.timeline();
         Duration usual = given.orElse(Limits.DEFAULT.requestTimeout());
-        Duration longest = usual;
+        Map<ServiceProbe, Pace> paces = new HashMap<>();
+        probes.forEach(probe -> pace(probe, probe.isChosen() ? given.orElse(LONGEST_ANSWER) : usual)
+                .ifPresent(pace -> paces.put(probe, pace)));
+        Duration timeout = given.or(
+                        () -> paces.values().stream().map(Pace::timeout).max(Comparator.naturalOrder()))
+                .orElse(usual);
         Duration pause =
                 PAUSE.multipliedBy(Math.max(AT_FULL_RATE, probes.size())).dividedBy(AT_FULL_RATE);
         for (ServiceProbe probe : probes) {
-            Optional<Pace> pace = pace(probe, probe.isChosen() ? given.orElse(LONGEST_ANSWER) : usual);
-            Duration timeout = given.or(() -> pace.map(Pace::timeout)).orElse(usual);
-            longest = Collections.max(List.of(longest, timeout));
+            Pace pace = paces.get(probe);
             ProbeClient client = client(probe, timeout);
-            if (pace.isPresent()) {
-                senders.put(probe, new PacedSender(probe.service(), client, listed(probe), pace.get(), timeline));
+            if (pace != null) {
+                senders.put(probe, new PacedSender(probe.service(), client, listed(probe), pace, timeline));
                 continue;
             }
             Duration own = probe.speaksHttp() && !probe.call().tls() && !probe.hasSidecar()
@@ -128,7 +132,7 @@ public final class Clients implements AutoCloseable {
                 connectors.put(probe, client);
             }
         }
-        return longest;
+        return timeout;
     }
 
     private void resume(ServiceProbe probe) {
@@ -229,7 +233,8 @@ public final class Clients implements AutoCloseable {
                                     .orElse(List.of()),
                             Optional.ofNullable(writers.get(probe))
                                     .map(client -> readBack(probe, client, !failing.containsKey(probe))),
-                            Optional.ofNullable(stores.refused.get(probe)));
+                            Optional.ofNullable(stores.refused.get(probe)),
+                            senders.get(probe) instanceof PacedSender);
                 })
                 .toList();
     }

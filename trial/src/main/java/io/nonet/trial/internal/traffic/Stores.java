@@ -2,6 +2,7 @@ package io.nonet.trial.internal.traffic;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -32,6 +33,8 @@ final class Stores implements AutoCloseable {
     private final Targets targets;
     private final Function<ServiceProbe, Dialer> dialers;
     private final Map<Target, Forwarder> ways = new ConcurrentHashMap<>();
+    /** The task behind each probe that was answered in a protocol. */
+    private final Map<ServiceProbe, String> servers = new ConcurrentHashMap<>();
     /** By the ids of allocations. */
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
 
@@ -62,8 +65,7 @@ final class Stores implements AutoCloseable {
             for (ServiceProbe probe : List.copyOf(silent.keySet())) {
                 tryToLogIn(probe, timeout).ifPresentOrElse(why -> silent.put(probe, why), () -> silent.remove(probe));
             }
-            // The other ports of a server, such as that of its metrics, will never answer.
-            silent.keySet().removeIf(this::isOfAKnownServer);
+
             return silent.entrySet().stream()
                     .findFirst()
                     .map(one -> "service " + one.getKey().service() + ": " + one.getValue());
@@ -73,9 +75,19 @@ final class Stores implements AutoCloseable {
                 "its group runs a server that Nonet knows, but its port does not answer like one (" + why + ")"));
     }
 
-    private boolean isOfAKnownServer(ServiceProbe probe) {
-        return Stream.concat(found.keySet().stream(), refused.keySet().stream())
-                .anyMatch(known -> groups(probe).anyMatch(known::reaches));
+    /** Whether a server in this task may be behind the port of a probe. */
+    private boolean mayServe(Group group, String task, ServiceProbe probe) {
+        List<String> publishers = group.block().tasks().stream()
+                .filter(own -> own.publishedPorts()
+                        .contains(probe.registrations().get(0).port()))
+                .map(TaskBlock::name)
+                .toList();
+        // The other ports of a server, such as that of its metrics, will never answer.
+        boolean isElsewhere = servers.entrySet().stream()
+                .anyMatch(known -> known.getKey().reaches(group)
+                        && known.getValue().equals(task)
+                        && !known.getKey().equals(probe));
+        return !isElsewhere && (publishers.isEmpty() || publishers.contains(task));
     }
 
     private Stream<Group> groups(ServiceProbe probe) {
@@ -97,6 +109,7 @@ final class Stores implements AutoCloseable {
                     .ifPresent(ledger ->
                             take(probe, new WriteClient(ledger, way, own, cluster.timeline()::nanos), listed));
         } catch (Ledger.Refused e) {
+            servers.put(probe, e.task());
             refused.put(probe, "it speaks " + e.protocol() + ", but " + e.getMessage());
         } catch (IOException e) {
             return Optional.ofNullable(e.getMessage());
@@ -106,6 +119,7 @@ final class Stores implements AutoCloseable {
 
     /** Clients ask each instance in turn, so a replica that takes no writes would fail them. */
     private void take(ServiceProbe probe, WriteClient client, List<Target> listed) {
+        servers.put(probe, client.ledger.task());
         listed.stream()
                 .skip(1)
                 .flatMap(target -> client.write(target).stream())
@@ -134,17 +148,15 @@ final class Stores implements AutoCloseable {
                 .toList();
     }
 
-    /** Those of the first instance that is listed; only one if the service belongs to a task. */
+    /** Those of the first instance that is listed. */
     private List<RunningTask> tasks(ServiceProbe probe) {
         Optional<String> id = instances(probe).stream().findFirst().map(Discovery.Instance::allocation);
         return jobs.running().stream()
                 .filter(allocation -> id.equals(Optional.of(allocation.id())))
                 .flatMap(allocation -> groups(probe)
                         .filter(group -> group.has(allocation))
-                        .flatMap(group -> RunningTask.of(cluster, group.block(), allocation).stream()))
-                .filter(task -> probe.registrations().stream()
-                        .anyMatch(service ->
-                                service.task().map(task.name()::equals).orElse(true)))
+                        .flatMap(group -> RunningTask.of(cluster, group.block(), allocation).stream()
+                                .filter(task -> mayServe(group, task.name(), probe))))
                 .toList();
     }
 

@@ -110,7 +110,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     }
 
     /** Whether all that was seen says that the group only answers questions: a twin of one that keeps data or works alone does harm. */
-    private boolean mayHaveTwin() {
+    boolean mayHaveTwin() {
         return traffic().stream().anyMatch(some -> some.probe().speaksHttp())
                 && traffic().stream()
                         .noneMatch(some -> some.probe().isChosen()

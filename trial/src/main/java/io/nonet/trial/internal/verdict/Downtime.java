@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Why a single instance was down for as long as it was: the events of its tasks divide that time into phases. */
 final class Downtime {
@@ -63,10 +64,12 @@ final class Downtime {
     /** Whether it had to wait for a client that Nonet kept away. */
     private final boolean waitedForItsClient;
 
+    private final boolean lackedAService;
     private final Map<Phase, Duration> phases = new EnumMap<>(Phase.class);
     private final Set<String> restarted = new TreeSet<>();
 
-    private Downtime(RoundRecord round, GroupRecord seen, Span down, Instant timeZero) {
+    private Downtime(RoundRecord round, GroupRecord seen, Span down, Instant timeZero, boolean lackedAService) {
+        this.lackedAService = lackedAService;
         this.seen = seen;
         this.group = seen.group();
         this.down = down;
@@ -82,12 +85,16 @@ final class Downtime {
         });
     }
 
-    /** Empty unless the group was down, came back, and its tasks have events that tell why. */
-    static Optional<Downtime> of(RoundRecord round, GroupRecord seen) {
+    /**
+     * Empty unless the group was down, came back, and its tasks have events that tell why.
+     *
+     * @param lackedAService whether one that it needs was down, too
+     */
+    static Optional<Downtime> of(RoundRecord round, GroupRecord seen, boolean lackedAService) {
         return round.downtime(seen)
                 .filter(any ->
                         seen.hasHealthy() && !seen.wasSpared() && round.impact().kind() != Kind.OUTAGE)
-                .flatMap(down -> round.timeZero().map(zero -> new Downtime(round, seen, down, zero)))
+                .flatMap(down -> round.timeZero().map(zero -> new Downtime(round, seen, down, zero, lackedAService)))
                 .filter(found -> found.phases.containsKey(Phase.STARTING)
                         && !found.named().isEmpty());
     }
@@ -117,11 +124,14 @@ final class Downtime {
                 continue;
             }
             long at = Duration.between(timeZero, event.time()).toNanos();
-            switch (event.type()) {
-                case "Killing", "Restart Signaled" -> {
-                    boolean hasFailed = begins.lastEntry().getValue() == Phase.RESCHEDULE_DELAY;
-                    begins.put(at, hasFailed ? Phase.RESCHEDULE_DELAY : Phase.STOPPING);
+            // The tasks beside one that has failed are stopped while Nomad already waits.
+            boolean hasFailed = begins.lastEntry().getValue() == Phase.RESCHEDULE_DELAY;
+            switch (hasFailed && !event.type().equals("Task Setup") ? "" : event.type()) {
+                case "Killing" -> {
+                    begins.put(at, Phase.SHUTDOWN_DELAY);
+                    begins.put(at + group.shutdownDelay(one.task()).toNanos(), Phase.STOPPING);
                 }
+                case "Restart Signaled" -> begins.put(at, Phase.STOPPING);
                 case "Terminated", "Killed" -> begins.put(at, between);
                 case "Not Restarting" -> begins.put(at, Phase.RESCHEDULE_DELAY);
                 case "Restarting" -> {
@@ -184,10 +194,12 @@ final class Downtime {
             case RESCHEDULE_DELAY -> "Nomad waited before it replaced the instance (reschedule.delay, by default 30 s)";
             case PREPARING -> "Nomad prepared the task";
             case STARTING ->
-                slowestCheck()
-                        .map(check -> "its program started and waited for its check (interval, "
-                                + Phrases.seconds(check.interval()) + ")")
-                        .orElse("its program started");
+                lackedAService
+                        ? "its program started, and may have waited for a service that it needs"
+                        : slowestCheck()
+                                .map(check -> "its program started and waited for its check (interval, "
+                                        + Phrases.seconds(check.interval()) + ")")
+                                .orElse("its program started");
             case OTHER -> "something else happened";
         };
     }
@@ -198,8 +210,12 @@ final class Downtime {
                 .max(Comparator.comparing(CheckBlock::interval));
     }
 
-    /** What shortens the long phases. Nothing does while it depends on its client. */
-    List<Advice> advice() {
+    /**
+     * What shortens the long phases. Nothing does while it depends on its client.
+     *
+     * @param mayHaveTwin whether it is advised a second instance, beside which a delay helps
+     */
+    List<Advice> advice(boolean mayHaveTwin) {
         if (waitedForItsClient) {
             return List.of();
         }
@@ -219,19 +235,31 @@ final class Downtime {
                     inTask(task, "restart {\n  delay = \"1s\"\n}"))));
         }
         if (isLong(Phase.SHUTDOWN_DELAY)
-                && !group.block().shutdownDelay().isZero()
+                && !mayHaveTwin
                 && group.block().update().canary().orElse(0) == 0) {
             advice.add(change(
                     "shutdown_delay",
                     "Stop the only instance at once. While it waits, clients do not find it, and its replacement cannot start.",
-                    "shutdown_delay = \"0s\""));
+                    noDelay()));
         }
-        if (isLong(Phase.STARTING)) {
+        if (isLong(Phase.STARTING) && !lackedAService) {
             group.services().forEach(service -> service.checks().stream()
                     .filter(check -> check.interval().compareTo(SHORT_INTERVAL.multipliedBy(2)) > 0)
                     .forEach(check -> advice.add(shorterInterval(service, check))));
         }
         return advice;
+    }
+
+    /** Wherever the file has one. */
+    private String noDelay() {
+        String line = "shutdown_delay = \"0s\"";
+        return Stream.concat(
+                        Stream.of(line)
+                                .filter(any -> !group.block().shutdownDelay().isZero()),
+                        group.block().tasks().stream()
+                                .filter(task -> !task.shutdownDelay().isZero())
+                                .map(task -> inTask(task.name(), line)))
+                .collect(Collectors.joining("\n"));
     }
 
     private boolean isLong(Phase phase) {

@@ -15,6 +15,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +29,8 @@ final class GroupData {
     private final RoundRecord round;
     private final Group group;
     private final DiskRecord disks;
+    /** The tasks that did not stop in time. */
+    private final Set<String> killed;
     /** That of the services that got records, and are no caches. */
     private final List<Traffic> written;
 
@@ -39,6 +42,7 @@ final class GroupData {
                         some.writes().isPresent() && !isCache(some.probe().service()))
                 .toList();
         this.disks = seen.disks();
+        this.killed = new TaskEvents(group, seen.before(), seen.seen()).killedAfterTimeout();
         this.files = DataLoss.of(
                 disks,
                 file -> isCache(file)
@@ -125,7 +129,7 @@ final class GroupData {
                     }
                     // A server that is stopped in order saves all that it has.
                     writes.weakness()
-                            .filter(any -> !wasStopped)
+                            .filter(any -> !wasStopped || killed.contains(writes.task()))
                             .ifPresent(weakness -> causes.advice.add(advice(writes.task(), weakness)));
                 });
     }

@@ -107,10 +107,13 @@ public final class RoundJudge {
                 advice.addAll(causes.advice);
             }
             advice.addAll(hasFailed ? diagnosis.advice() : diagnosis.adviceToASurvivor());
-            Downtime.of(round, seen).filter(any -> isSingle(seen.group())).ifPresent(downtime -> {
-                findings.add(downtime.note());
-                advice.addAll(suffered.contains(seen.group()) ? downtime.advice() : List.of());
-            });
+            Downtime.of(round, seen, lackedAService(seen.group()))
+                    .filter(any -> isSingle(seen.group()))
+                    .ifPresent(downtime -> {
+                        findings.add(downtime.note());
+                        advice.addAll(
+                                suffered.contains(seen.group()) ? downtime.advice(diagnosis.mayHaveTwin()) : List.of());
+                    });
         }
         if (impact.has(Trait.TAKES_CLIENT_AWAY)) {
             job.groups().forEach(this::notePinned);
@@ -206,22 +209,33 @@ public final class RoundJudge {
         if (coverage.asked().isEmpty()) {
             boolean hasService =
                     groups().flatMap(group -> group.services().stream()).anyMatch(ServiceProbe::canAsk);
-            if (round.jobs().size() > 1
-                    && !job.substitutes().standIns()
-                    && job.groups().stream()
-                            .anyMatch(seen -> seen.group().services().isEmpty() && !seen.wasSpared())) {
-                findings.add(
-                        Findings.note(
-                                Findings.WORK_NOT_CHECKED,
-                                "Job " + job.id()
-                                        + " works without a service, so no request to another job shows that it loses nothing."));
+            if (round.jobs().size() > 1) {
+                uncheckedWork().ifPresent(words -> findings.add(Findings.note(Findings.WORK_NOT_CHECKED, words)));
             }
             return inconclusive(
                     Finding.NOT_CHECKED,
                     "The job came back, not checked: nothing was asked of it, and nothing checked its work. Check it with "
                             + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "") + "--check COMMAND.");
         }
-        return new Ruling(Verdict.PASSED, round.evidence());
+        return uncheckedWork()
+                .map(words -> inconclusive(Findings.WORK_NOT_CHECKED, words))
+                .orElse(new Ruling(Verdict.PASSED, round.evidence()));
+    }
+
+    /** Words if a group without a service was stopped, and no check has looked at its work. */
+    private Optional<String> uncheckedWork() {
+        return job.groups().stream()
+                .filter(seen -> round.check().isEmpty() && !job.substitutes().standIns())
+                .filter(seen ->
+                        seen.group().services().isEmpty() && !events(seen).all().isEmpty())
+                .findFirst()
+                .map(seen -> "The work of " + seen.group()
+                        + " was interrupted. It has no service, so no request shows whether it"
+                        + " lost any. Check that with --check COMMAND.");
+    }
+
+    private static TaskEvents events(GroupRecord seen) {
+        return new TaskEvents(seen.group(), seen.before(), seen.seen());
     }
 
     /** Withdraws what blames the job. */
@@ -265,10 +279,12 @@ public final class RoundJudge {
         findings.addAll(found);
         if (!found.isEmpty()) {
             suffered.addAll(groups);
-        } else if (impact.stopsInstances() && some.requests().failed().isEmpty()) {
+        } else if (some.isPaced()
+                && impact.stopsInstances()
+                && some.requests().failed().isEmpty()) {
             SlowAnswers.of(some.requests()).ifPresent(slow -> job.groups().stream()
                     .filter(seen -> !seen.wasSpared() && probe.reaches(seen.group()))
-                    .forEach(seen -> slow.tooFew(seen.group(), SlowAnswers.Stop.of(round, seen))
+                    .forEach(seen -> slow.tooFew(seen.group(), StopSignal.of(round, seen))
                             .ifPresent(findings::add)));
         }
     }
@@ -329,7 +345,7 @@ public final class RoundJudge {
         }
         // A replacement may heal it, but not before all tasks of the instance have been stopped and have lost their
         // files.
-        new TaskEvents(group, seen.before(), seen.seen())
+        events(seen)
                 .firstUnableToRestart()
                 .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty() && !lackedAService(group))
                 .ifPresent(
@@ -346,29 +362,9 @@ public final class RoundJudge {
         boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
         findings.addAll(new GroupData(round, seen).findings(checkPassed));
         if (!job.substitutes().standIns()) {
-            noteIgnoredSignals(seen);
+            findings.addAll(StopSignal.ignored(round, seen));
         }
         seen.copies().filter(copies -> !copies.longest().isZero()).ifPresent(copies -> noteCopies(group, copies));
-    }
-
-    private void noteIgnoredSignals(GroupRecord seen) {
-        Group group = seen.group();
-        for (String task : new TaskEvents(group, seen.before(), seen.seen()).killedAfterTimeout()) {
-            boolean isShell = seen.disks().changes().stream()
-                    .flatMap(change -> change.before().stream())
-                    .anyMatch(disk -> disk.shells().contains(task));
-            findings.add(
-                    Findings.note(
-                            "ignored-stop-signal",
-                            "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
-                                    .formatted(
-                                            task,
-                                            group,
-                                            Phrases.seconds(group.killTimeout(task)),
-                                            isShell
-                                                    ? "Its first process is a shell, which keeps the signal to itself: start the program with exec."
-                                                    : "The usual cause is a shell that starts the program without exec. Else the program has no handler for the signal, or needs longer.")));
-        }
     }
 
     private void noteCopies(Group group, GroupRecord.Copies copies) {

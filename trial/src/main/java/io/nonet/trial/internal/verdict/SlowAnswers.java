@@ -5,16 +5,13 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.RoundRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a stop did to the requests of a service whose answers are slow.
@@ -26,25 +23,6 @@ record SlowAnswers(Requests requests, Duration answer) {
     private static final int ENOUGH = 3;
     /** For clients to learn that an instance is leaving. */
     private static final Duration TO_LEARN = Duration.ofSeconds(3);
-
-    /**
-     * The moment when an instance got its stop signal.
-     *
-     * @param nanos on the timeline
-     */
-    record Stop(String client, long nanos) {
-        /** Those of a group in a round. */
-        static List<Stop> of(RoundRecord round, GroupRecord seen) {
-            return new TaskEvents(seen.group(), seen.before(), seen.seen())
-                    .all().stream()
-                            .filter(one -> one.event().type().equals("Killing"))
-                            .flatMap(one -> Stream.ofNullable(one.event().time())
-                                    .flatMap(
-                                            time -> round.timeZero().map(zero -> Duration.between(zero, time)).stream())
-                                    .map(since -> new Stop(one.allocation().nodeName(), since.toNanos())))
-                            .toList();
-        }
-    }
 
     /** Empty if the service is not slow. */
     static Optional<SlowAnswers> of(Requests requests) {
@@ -61,13 +39,15 @@ record SlowAnswers(Requests requests, Duration answer) {
     }
 
     /** A note if too few requests were under way to show that a stop of this group cuts none off. */
-    Optional<Finding> tooFew(Group group, List<Stop> stops) {
+    Optional<Finding> tooFew(Group group, List<StopSignal> stops) {
         long fewest = requests.all().stream().collect(Collectors.groupingBy(Answered::target)).values().stream()
-                // Those that were there at the beginning.
-                .filter(own -> own.get(0).startNanos() < requests.from() + answer.toNanos())
-                .mapToLong(SlowAnswers::underWayAtLast)
-                .min()
-                .orElse(0);
+                        // Those that were there at the beginning.
+                        .filter(own -> own.get(0).startNanos() < requests.from() + answer.toNanos())
+                        .mapToLong(SlowAnswers::underWayAtLast)
+                        .min()
+                        .orElse(0)
+                // A balancer shares them among the instances.
+                / (requests.probe().through().isPresent() ? group.count() : 1);
         if (fewest >= ENOUGH
                 || (!stops.isEmpty() && stops.stream().allMatch(this::answeredAfter))
                 || group.shutdownDelay().compareTo(answer) > 0) {
@@ -83,16 +63,17 @@ record SlowAnswers(Requests requests, Duration answer) {
                                 safeDelay())));
     }
 
-    /** Whether an instance that was stopped has still finished a request that was under way. */
-    private boolean answeredAfter(Stop stop) {
+    /** Whether an instance that was stopped has still finished a request that was under way, and had the time to finish any. */
+    private boolean answeredAfter(StopSignal stop) {
         Set<String> wentOn = requests.all().stream()
                 .filter(request -> request.startNanos() > stop.nanos() + Requests.SLOW.toNanos())
                 .map(Answered::target)
                 .collect(Collectors.toSet());
-        return requests.all().stream()
-                .filter(request ->
-                        request.target().startsWith(stop.client() + " ") && !wentOn.contains(request.target()))
-                .anyMatch(request -> Requests.end(request) > stop.nanos() + Requests.SLOW.toNanos());
+        return stop.toStop().compareTo(answer) > 0
+                && requests.all().stream()
+                        .filter(request ->
+                                request.target().startsWith(stop.client() + " ") && !wentOn.contains(request.target()))
+                        .anyMatch(request -> Requests.end(request) > stop.nanos() + Requests.SLOW.toNanos());
     }
 
     private static long underWayAtLast(List<Answered> own) {
@@ -108,7 +89,7 @@ record SlowAnswers(Requests requests, Duration answer) {
                 .count();
         return Optional.of(Findings.cause(
                         "cut-off",
-                        "%s of service %s broke off while under way. An answer takes %s, and the program does not finish it once it is stopped."
+                        "%s of service %s broke off while under way. An answer takes %s, and the instance ended before that."
                                 .formatted(
                                         Phrases.count(count, "request"),
                                         requests.probe().service(),

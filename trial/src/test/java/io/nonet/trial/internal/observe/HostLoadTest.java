@@ -22,10 +22,19 @@ class HostLoadTest {
         HostLoad load = HostLoad.ofCluster();
 
         List<String> found = Stream.of(millis.split(" ", -1))
-                .map(taken -> new Relay.Work(Duration.ofMillis(20), Duration.ofMillis(Long.parseLong(taken))))
+                .map(taken ->
+                        new Relay.Work(Duration.ofMillis(20), Duration.ofMillis(Long.parseLong(taken)), Duration.ZERO))
                 .flatMap(work -> load.add(work).stream())
                 .toList();
 
         assertThat(!found.isEmpty()).isEqualTo(isTooBusy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, false", "2100, true"})
+    void orIfItsDiskStalls(int millis, boolean isTooBusy) {
+        Relay.Work work = new Relay.Work(Duration.ofMillis(20), Duration.ofMillis(20), Duration.ofMillis(millis));
+
+        assertThat(HostLoad.ofCluster().add(work).isPresent()).isEqualTo(isTooBusy);
     }
 }

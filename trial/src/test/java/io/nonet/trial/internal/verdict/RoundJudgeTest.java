@@ -115,7 +115,8 @@ class RoundJudgeTest {
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
-                        Optional.empty())),
+                        Optional.empty(),
+                        false)),
                 Map.of(),
                 List.of(new JobRecord(
                         job.id(),

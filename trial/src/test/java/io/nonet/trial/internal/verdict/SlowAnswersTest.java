@@ -30,11 +30,13 @@ class SlowAnswersTest {
 
     /** The last request begins at 48 s, and ends at 56 s. */
     @ParameterizedTest
-    @CsvSource({"50, false", "57, true", "30, true"})
-    void anAnswerAfterTheStopSignalIsEnough(int stoppedAt, boolean isTooFew) {
+    @CsvSource({"50, 30, false", "50, 5, true", "57, 30, true", "30, 30, true"})
+    void anAnswerAfterTheStopSignalIsEnough(int stoppedAt, int toStop, boolean isTooFew) {
         SlowAnswers slow = SlowAnswers.of(requests(8, ANSWER)).orElseThrow();
 
-        assertThat(slow.tooFew(TestingGroups.group("'Count':2"), List.of(new SlowAnswers.Stop("a", stoppedAt * SECOND)))
+        assertThat(slow.tooFew(
+                                TestingGroups.group("'Count':2"),
+                                List.of(new StopSignal("a", stoppedAt * SECOND, Duration.ofSeconds(toStop))))
                         .isPresent())
                 .isEqualTo(isTooFew);
     }

@@ -1,0 +1,73 @@
+package io.nonet.trial.internal.verdict;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.verdict.TaskEvents.Happened;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The signal with which Nomad told a task to stop.
+ *
+ * @param nanos on the timeline
+ * @param toStop how long the task had from then on; zero if it did not end in that time
+ */
+record StopSignal(String client, long nanos, Duration toStop) {
+
+    /** Those of a group in a round. */
+    static List<StopSignal> of(RoundRecord round, GroupRecord seen) {
+        Group group = seen.group();
+        TaskEvents events = new TaskEvents(group, seen.before(), seen.seen());
+        List<StopSignal> signals = new ArrayList<>();
+        for (Happened one : events.all()) {
+            Instant time = one.event().time();
+            if (one.event().type().equals("Killing")
+                    && time != null
+                    && round.timeZero().isPresent()) {
+                signals.add(new StopSignal(
+                        one.allocation().nodeName(),
+                        Duration.between(round.timeZero().get(), time)
+                                .plus(group.shutdownDelay(one.task()))
+                                .toNanos(),
+                        events.killedAfterTimeout().contains(one.task())
+                                ? Duration.ZERO
+                                : group.killTimeout(one.task())));
+            }
+        }
+        return signals;
+    }
+
+    /** A note for each task that did not end on it. */
+    static List<Finding> ignored(RoundRecord round, GroupRecord seen) {
+        Group group = seen.group();
+        return new TaskEvents(group, seen.before(), seen.seen())
+                .killedAfterTimeout().stream()
+                        .map(task -> Findings.note(
+                                "ignored-stop-signal",
+                                "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
+                                        .formatted(
+                                                task,
+                                                group,
+                                                Phrases.seconds(group.killTimeout(task)),
+                                                why(round, seen, task))))
+                        .toList();
+    }
+
+    private static String why(RoundRecord round, GroupRecord seen, String task) {
+        if (seen.disks().changes().stream()
+                .flatMap(change -> change.before().stream())
+                .anyMatch(disk -> disk.shells().contains(task))) {
+            return "Its first process is a shell, which keeps the signal to itself: start the program with exec.";
+        }
+        boolean hadClients = round.trafficOf(seen.group()).stream()
+                .anyMatch(some -> !some.kept().isEmpty());
+        return "The usual cause is a shell that starts the program without exec. Else the program has no handler for the signal, "
+                + (hadClients ? "waits for connections that clients keep open, " : "") + "or needs longer.";
+    }
+}
