@@ -44,7 +44,7 @@ public final class DataFiles {
     private final Disk atStart;
     private final Map<String, Weight> weights = new HashMap<>();
 
-    /** @param atStart the instance's disk when it was first seen healthy */
+    /** Weighs the files of a disk against what it had when its instance was first seen healthy. */
     public DataFiles(Disk disk, Disk atStart) {
         this.disk = disk;
         this.atStart = atStart;

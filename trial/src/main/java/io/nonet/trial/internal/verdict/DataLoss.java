@@ -53,7 +53,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         NAMED_AFTER_HOST,
         /** Data that is smaller or gone since a restart, while nothing beside it has taken its place. */
         SHRUNK,
-        /** The replacement does not have it, and it may be data. */
+        /** The replacement did not get it, and it may be data. */
         MAYBE_LEFT_BEHIND,
         /** Data in a storage that is still there, with no sign that the replacement uses it. */
         MAYBE_NOT_USED,
@@ -61,7 +61,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         NO_DATA
     }
 
-    /** @param client where the file was written */
+    /** A file, its fate, and the client on which it was written. */
     public record Outcome(File file, Fate fate, String client) {}
 
     /** What a group has lost in a round. */
@@ -162,7 +162,8 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
     List<String> notChecked(Group group) {
         List<String> open = new ArrayList<>();
         paths(Fate.MAYBE_LEFT_BEHIND)
-                .ifPresent(files -> open.add("whether " + group + " needs " + files + ", which its replacement lacks"));
+                .ifPresent(files ->
+                        open.add("whether " + group + " needs " + files + ", which its replacement did not get"));
         paths(Fate.MAYBE_NOT_USED)
                 .filter(any -> data().isEmpty())
                 .ifPresent(files -> open.add("whether " + group + " still uses what it wrote to " + files));

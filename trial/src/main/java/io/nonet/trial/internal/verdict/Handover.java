@@ -71,7 +71,11 @@ final class Handover {
             return weight.isAtLeast(Weight.DATA) ? inKeptStorage(key, file) : Optional.empty();
         }
         if (versions(heirs, key).anyMatch(file::hasContentOf)) {
-            return Optional.of(Fate.TAKEN_UP).filter(any -> weight.isAtLeast(Weight.DATA) && isTakenUp(key, file));
+            if (weight.isAtLeast(Weight.DATA) && isTakenUp(key, file)) {
+                return Optional.of(Fate.TAKEN_UP);
+            }
+            // A new database equals one that nobody has written to.
+            return Optional.of(Fate.MAYBE_LEFT_BEHIND).filter(any -> weight == Weight.LIVE);
         }
         // In a data folder, a name carries meaning, too.
         if (!weight.isAtLeast(Weight.DATA) && contents.contains(content(file))) {

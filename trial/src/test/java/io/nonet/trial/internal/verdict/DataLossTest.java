@@ -44,6 +44,7 @@ class DataLossTest {
             LOCAL,     local/heartbeat,         '',             1,  2,  3,  MAYBE_LEFT_BEHIND
             OTHER,     /app/uploads/7,          BINARY,          ,  a,   ,  MAYBE_LEFT_BEHIND
             OTHER,     /proxy/counters,         MAPPED BINARY,  1,  2,  3,  MAYBE_LEFT_BEHIND
+            OTHER,     /app/unused-database,    OPEN BINARY,    a,  a,  a,  MAYBE_LEFT_BEHIND
             VOLUME,    /srv/events,             OPEN DATED,     a,  ab,  ,  MAYBE_LEFT_BEHIND
             VOLUME,    /srv/requests,           OPEN LOG,       a,  ab,  ,  NO_DATA
             VOLUME,    /srv/broker.log,         OPEN SYNCED LOG, a, ab,  ,  NO_DATA
@@ -54,7 +55,7 @@ class DataLossTest {
             LOCAL,     local/app.log,           '',             a,  ab, a,  NO_DATA
             HOST_PATH, /var/tmp/shop/shop.log,  '',             a,  ab,  ,  NO_DATA
             DATA,      alloc/data/orders,       '',              ,  ab, ab,
-            OTHER,     /app/compiled,           OPEN BINARY,     ,  ab, ab,
+            OTHER,     /app/compiled,           READ BINARY,     ,  ab, ab,
             LOCAL,     local/settings,          '',             a,  a,  b,
             DATA,      alloc/data/server.pid,   OPEN,            ,  1,   ,
             OTHER,     /tmp/hsperfdata_app/1,   MAPPED BINARY,  1,  2,  3,
