@@ -28,6 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Redis as a cache, and as the queue of workers. */
 class RealCacheIT {
+    private static final String JOURNAL = "\"--appendonly\", \"yes\"";
+
     @RegisterExtension
     static final NonetExtension NONET =
             NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
@@ -61,6 +63,25 @@ class RealCacheIT {
                 .isLessThan(single(result.disturbances().get(0)).downFor());
         assertThat(single(tried).withData()).isEmpty();
         assertThat(ids(tried)).isSubsetOf("downtime", "kept-connections");
+    }
+
+    @Test
+    void aRedisThatIsNoCacheNeedsAVolumeAndAJournal(Cluster cluster) {
+        JobFile store = changed(job("redis-cache"), "\"--maxmemory-policy\", \"allkeys-lru\"", "\"--port\", \"6379\"");
+
+        TrialResult result =
+                Trial.of(store).against(KILLED_TASK).maxOutage(ANY_OUTAGE).run(cluster);
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
+        assertThat(advised(result)).containsExactlyInAnyOrder("volume", "args");
+        assertThat(advice(result, "args").lines()).contains(JOURNAL);
+
+        JobFile saving = changed(following(store, advice(result, "volume")), "\"--port\", \"6379\"", JOURNAL);
+        TrialResult better =
+                Trial.of(saving).against(KILLED_TASK).maxOutage(ANY_OUTAGE).run(cluster);
+
+        better.requireSurvived();
+        assertThat(single(better.disturbances().get(0)).withData()).contains(true);
     }
 
     @Test

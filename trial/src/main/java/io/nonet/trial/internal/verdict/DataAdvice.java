@@ -2,6 +2,7 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -31,9 +32,21 @@ final class DataAdvice {
     /** For a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
     static DataAdvice forTask(Group group, DiskRecord disks, String task, boolean wasStopped) {
         DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task));
-        return loss.data().isEmpty()
-                ? new DataAdvice(group, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped)
-                : of(group, loss, wasStopped);
+        if (!loss.data().isEmpty()) {
+            return of(group, loss, wasStopped);
+        }
+        DataAdvice found = new DataAdvice(group, loss.files(Fate.MAYBE_LEFT_BEHIND), List.of(), wasStopped);
+        boolean isInContainer = group.block().tasks().stream()
+                .anyMatch(own -> own.name().equals(task) && own.driver().equals("docker"));
+        // Redis writes its first file only after a while, or when it stops.
+        if (found.advice.isEmpty() && isInContainer && !JobAdvice.keepsDataOrWorksAlone(group.block())) {
+            found.volume(
+                    new Home(task, NEW_FOLDER),
+                    "",
+                    "Task " + task + " has no place for data that outlives its container. Let it keep its files in "
+                            + NEW_FOLDER + ".");
+        }
+        return found;
     }
 
     private DataAdvice(Group group, List<File> leftBehind, List<File> namedAfterHost, boolean wasStopped) {
@@ -47,7 +60,8 @@ final class DataAdvice {
         if (homes.size() == 1 && migrates && wasStopped) {
             allocationData(homes.get(0));
         } else {
-            homes.forEach(home -> volume(home, homes.size() == 1 ? "" : "-" + (homes.indexOf(home) + 1)));
+            homes.forEach(
+                    home -> volume(home, homes.size() == 1 ? "" : "-" + (homes.indexOf(home) + 1), home.problem()));
         }
         List<Place> places = leftBehind.stream()
                 .filter(file -> !file.isInContainer() || file.task().isEmpty())
@@ -83,11 +97,11 @@ final class DataAdvice {
         }
     }
 
-    private void volume(Home home, String suffix) {
+    private void volume(Home home, String suffix, String problem) {
         String source = group.name() + "-data" + suffix;
         advice.add(new Advice(
                 "volume",
-                home.problem() + " A host volume outlives the container. One client needs host_volume \"" + source
+                problem + " A host volume outlives the container. One client needs host_volume \"" + source
                         + "\" in its configuration, with a folder that the task's user can write to; the group then runs only there."
                         + (group.count() > 1 ? " Each instance needs a volume of its own." : ""),
                 """
