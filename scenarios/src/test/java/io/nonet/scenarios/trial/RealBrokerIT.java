@@ -4,6 +4,7 @@ import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.ANY_OUTAGE;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.following;
 import static io.nonet.scenarios.trial.RealServers.job;
 import static io.nonet.scenarios.trial.RealServers.single;
@@ -41,7 +42,7 @@ class RealBrokerIT {
         assertThat(single(result.disturbances().get(0)).withData()).contains(false);
         assertThat(advised(result)).containsExactly("hostname");
 
-        TrialResult better = Trial.of(following(job("rabbitmq"), advice(result, "hostname")))
+        TrialResult better = again(cluster, following(job("rabbitmq"), advice(result, "hostname")))
                 .against(ROLLING_UPDATE)
                 .maxOutage(ANY_OUTAGE)
                 .run(cluster);

@@ -6,6 +6,7 @@ import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.ANY_OUTAGE;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.changed;
 import static io.nonet.scenarios.trial.RealServers.following;
 import static io.nonet.scenarios.trial.RealServers.ids;
@@ -51,7 +52,7 @@ class RealCacheIT {
         assertThat(advised(result)).doesNotContain("shutdown_delay");
 
         JobFile quick = changed(following(job("redis-cache"), advice(result, "restart")), "\"10s\"", "\"2s\"");
-        TrialResult better = Trial.of(quick)
+        TrialResult better = again(cluster, quick)
                 .cache("redis-cache")
                 .against(KILLED_TASK)
                 .maxOutage(ANY_OUTAGE)
@@ -77,8 +78,10 @@ class RealCacheIT {
         assertThat(advice(result, "args").lines()).contains(JOURNAL);
 
         JobFile saving = changed(following(store, advice(result, "volume")), "\"--port\", \"6379\"", JOURNAL);
-        TrialResult better =
-                Trial.of(saving).against(KILLED_TASK).maxOutage(ANY_OUTAGE).run(cluster);
+        TrialResult better = again(cluster, saving)
+                .against(KILLED_TASK)
+                .maxOutage(ANY_OUTAGE)
+                .run(cluster);
 
         better.requireSurvived();
         assertThat(single(better.disturbances().get(0)).withData()).contains(true);

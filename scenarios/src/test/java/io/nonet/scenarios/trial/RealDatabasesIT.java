@@ -6,6 +6,7 @@ import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.ANY_OUTAGE;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.following;
 import static io.nonet.scenarios.trial.RealServers.ids;
 import static io.nonet.scenarios.trial.RealServers.job;
@@ -47,7 +48,7 @@ class RealDatabasesIT {
         assertThat(cluster.timeline().snapshot().ofType(Observation.class).toString())
                 .doesNotContain("elephant-in-the-shop");
 
-        TrialResult better = Trial.of(following(job("pg-novolume"), advice(result, "volume")))
+        TrialResult better = again(cluster, following(job("pg-novolume"), advice(result, "volume")))
                 .against(KILLED_TASK)
                 .maxOutage(ANY_OUTAGE)
                 .run(cluster);

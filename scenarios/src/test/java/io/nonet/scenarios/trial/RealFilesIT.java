@@ -6,6 +6,7 @@ import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.ANY_OUTAGE;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.changed;
 import static io.nonet.scenarios.trial.RealServers.job;
 import static io.nonet.scenarios.trial.RealServers.single;
@@ -45,8 +46,10 @@ class RealFilesIT {
         assertThat(advice(result, "volumes").lines()).contains("../alloc/data:/prometheus");
 
         JobFile moving = changed(job("prometheus"), "volumes = [", "volumes = [\"../alloc/data:/prometheus\", ");
-        TrialResult better =
-                Trial.of(moving).against(DRAINED_CLIENT).maxOutage(ANY_OUTAGE).run(cluster);
+        TrialResult better = again(cluster, moving)
+                .against(DRAINED_CLIENT)
+                .maxOutage(ANY_OUTAGE)
+                .run(cluster);
 
         better.requireSurvived();
         assertThat(single(better.disturbances().get(0)).withData()).contains(true);
@@ -65,7 +68,7 @@ class RealFilesIT {
     @Test
     void compiledAndTemporaryFilesAreNoData(Cluster cluster) {
         TrialResult result = Trial.of(job("gunicorn-sound"))
-                .request("GET /report")
+                .request("GET /")
                 .against(KILLED_TASK, ROLLING_UPDATE)
                 .run(cluster);
 

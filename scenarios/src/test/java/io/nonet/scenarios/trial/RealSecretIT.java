@@ -3,6 +3,7 @@ package io.nonet.scenarios.trial;
 import static io.nonet.scenarios.trial.Disturbance.CHANGED_SECRET;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.changed;
 import static io.nonet.scenarios.trial.RealServers.job;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +41,7 @@ class RealSecretIT {
         assertThat(advised(result)).containsExactly("splay");
         assertThat(advice(result, "splay").lines()).contains("\"60s\"");
 
-        TrialResult better = Trial.of(changed(billing, "destination =", "splay = \"60s\"\ndestination ="))
+        TrialResult better = again(cluster, changed(billing, "destination =", "splay = \"60s\"\ndestination ="))
                 .against(CHANGED_SECRET)
                 .run(cluster);
 

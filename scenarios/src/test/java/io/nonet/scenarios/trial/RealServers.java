@@ -3,11 +3,14 @@ package io.nonet.scenarios.trial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.Cluster;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +72,18 @@ final class RealServers {
             }
         }
         return new JobFile(job.name(), text).withNeeds(job.needs());
+    }
+
+    /** A second trial on a cluster, from which it removes the jobs of the first. */
+    static Trial again(Cluster cluster, JobFile job) {
+        NomadClient nomad = cluster.nomad();
+        nomad.jobs().list().forEach(old -> nomad.jobs().stop(old.id(), true));
+        Polling.await("the end of the first trial's allocations", Duration.ofMinutes(1))
+                .untilAsserted(() -> {
+                    nomad.collectGarbage();
+                    assertThat(nomad.allocations().list()).isEmpty();
+                });
+        return Trial.of(job);
     }
 
     static Single single(JobTried tried) {

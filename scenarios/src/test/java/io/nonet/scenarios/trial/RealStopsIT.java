@@ -4,6 +4,7 @@ import static io.nonet.scenarios.trial.Disturbance.DRAINED_CLIENT;
 import static io.nonet.scenarios.trial.Disturbance.ROLLING_UPDATE;
 import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.again;
 import static io.nonet.scenarios.trial.RealServers.changed;
 import static io.nonet.scenarios.trial.RealServers.following;
 import static io.nonet.scenarios.trial.RealServers.ids;
@@ -38,7 +39,7 @@ class RealStopsIT {
         result.requireSurvived();
         assertThat(ids(result.disturbances().get(0))).contains("ignored-stop-signal", "kept-connections");
 
-        TrialResult better = Trial.of(changed(job("node-sh"), "command = \"./start.sh\"", ""))
+        TrialResult better = again(cluster, changed(job("node-sh"), "command = \"./start.sh\"", ""))
                 .against(DRAINED_CLIENT)
                 .run(cluster);
 
@@ -55,7 +56,7 @@ class RealStopsIT {
 
         assertThat(advised(result)).containsExactly("shutdown_delay");
 
-        TrialResult better = Trial.of(following(job("gunicorn-plain"), advice(result, "shutdown_delay")))
+        TrialResult better = again(cluster, following(job("gunicorn-plain"), advice(result, "shutdown_delay")))
                 .against(DRAINED_CLIENT, ROLLING_UPDATE)
                 .run(cluster);
 
@@ -75,7 +76,7 @@ class RealStopsIT {
 
         JobFile patient =
                 following(changed(job("node-slow"), "shutdown_delay = \"2s\"", ""), advice(result, "shutdown_delay"));
-        Trial.of(patient)
+        again(cluster, patient)
                 .request("GET /export")
                 .against(DRAINED_CLIENT)
                 .run(cluster)

@@ -103,7 +103,13 @@ final class DataAdvice {
                 "volume",
                 problem + " A host volume outlives the container. One client needs host_volume \"" + source
                         + "\" in its configuration, with a folder that the task's user can write to; the group then runs only there."
-                        + (group.count() > 1 ? " Each instance needs a volume of its own." : ""),
+                        + (group.count() > 1 ? " Each instance needs a volume of its own." : "")
+                        + group.block().volumes().stream()
+                                .filter(own -> !own.isReadOnly())
+                                .findFirst()
+                                .map(own -> " Or point the program at the group's volume " + own.name()
+                                        + ", or mount that there.")
+                                .orElse(""),
                 """
                 group "%1$s" {
                   volume "%2$s" {

@@ -190,8 +190,9 @@ final class Downtime {
                 "it waited for " + Phrases.some(clients(seen.after()))
                         + ", which in reality lasts as long as that client is away";
             case RESTART_DELAY ->
-                "Nomad waited before it restarted the task (restart.delay, by default 15 s and up to a quarter more)";
-            case RESCHEDULE_DELAY -> "Nomad waited before it replaced the instance (reschedule.delay, by default 30 s)";
+                "Nomad waited before it restarted the task (restart.delay, which is 15 s unless the file sets it, and up to a quarter more)";
+            case RESCHEDULE_DELAY ->
+                "Nomad waited before it replaced the instance (reschedule.delay, which is 30 s unless the file sets it)";
             case PREPARING -> "Nomad prepared the task";
             case STARTING ->
                 lackedAService
