@@ -132,7 +132,7 @@ final class Downtime {
                     begins.put(at + group.shutdownDelay(one.task()).toNanos(), Phase.STOPPING);
                 }
                 case "Restart Signaled" -> begins.put(at, Phase.STOPPING);
-                case "Terminated", "Killed" -> begins.put(at, between);
+                case "Terminated", "Killed" -> begins.put(at, waitedForItsClient ? Phase.CLIENT_AWAY : Phase.PREPARING);
                 case "Not Restarting" -> begins.put(at, Phase.RESCHEDULE_DELAY);
                 case "Restarting" -> {
                     // Once its attempts are used up, a task waits for the end of their interval instead.
@@ -193,7 +193,7 @@ final class Downtime {
                 "Nomad waited before it restarted the task (restart.delay, which is 15 s unless the file sets it, and up to a quarter more)";
             case RESCHEDULE_DELAY ->
                 "Nomad waited before it replaced the instance (reschedule.delay, which is 30 s unless the file sets it)";
-            case PREPARING -> "Nomad prepared the task";
+            case PREPARING -> "Nomad cleaned up and prepared the task";
             case STARTING ->
                 lackedAService
                         ? "its program started, and may have waited for a service that it needs"
