@@ -130,7 +130,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
      */
     public List<Finding> findings(Group group, boolean checkPassed) {
         List<Finding> findings = new ArrayList<>();
-        String excuse = "If the job gets it back or does not need it, show that with --check.";
+        String excuse = "If the job gets it back, show that with --check; if it does not need it, say so with --cache.";
         where(Fate.LEFT_BEHIND)
                 .map(files -> "The data of " + group + " was left behind: its replacement started without " + files)
                 .ifPresent(text -> findings.add(loss(LEFT_BEHIND, text, excuse, checkPassed)));
