@@ -25,14 +25,16 @@ get_debian() {
     make_debian
 }
 
-# make_debian: makes an image with the packages of the official one, and no others. One more would hide that a recipe lacks it:
-# without usr-is-merged, for example, mmdebstrap installs usrmerge, and with it all of Perl.
+# make_debian: makes an image with the packages of the official one, and no others. One more would hide that a recipe lacks it.
 make_debian() {
+    local merged=()
+    # Without usr-is-merged, Debian 12 gets usrmerge, and with it all of Perl.
+    [ "$DEBIAN_SUITE" != bookworm ] || merged=(--include=usr-is-merged --hook-dir=/usr/share/mmdebstrap/hooks/merged-usr)
     say "making Debian $DEBIAN_SUITE from its packages, which takes a minute"
     # Without --quiet, which would hide the reason of a failure.
     # shellcheck disable=SC2016 # mmdebstrap sets $1
-    quietly on_standard_streams mmdebstrap --architectures="$architecture" --variant=minbase --include=usr-is-merged \
-        --hook-dir=/usr/share/mmdebstrap/hooks/merged-usr --aptopt='Acquire::Retries "5"' \
+    quietly on_standard_streams mmdebstrap --architectures="$architecture" --variant=minbase "${merged[@]}" \
+        --aptopt='Acquire::Retries "5"' \
         --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
         "$DEBIAN_SUITE" "$work/debian.tar" || missing "mmdebstrap cannot make Debian" "see its words above. On Ubuntu it needs the package debian-archive-keyring"
     # As in the official image, packages start no services. mmdebstrap would delete this file if a hook wrote it.

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Droplets that are containers of the image {@code nonet/droplet}: a bare Debian 12 with an SSH server.
+ * Droplets that are containers of the image {@code nonet/droplet}: a bare Debian 13 with an SSH server.
  *
  * <p>Like a real droplet, each has:
  *

@@ -34,6 +34,8 @@ class SameMachineTest {
         List<String> expected =
                 new ArrayList<>(List.of(line.substring("packages=".length()).split(",")));
         expected.remove("tini");
+        // packages.sh adds this one, if the droplet's Debian has it.
+        expected.remove("docker-cli");
         List<String> all = new ArrayList<>(MachineSetUp.PACKAGES);
         all.addAll(MachineSetUp.ENGINE_PACKAGES);
         assertThat(all).containsExactlyInAnyOrderElementsOf(expected);
