@@ -61,7 +61,9 @@ final class KeptClients implements AutoCloseable {
     /** Whether an instance lets a connection stay open, and serves others meanwhile. */
     static boolean canKeep(Connector connector, Target target) {
         try (Connection first = connector.connect(target)) {
-            if (!first.ask() || !first.ask()) {
+            boolean answers = first.ask();
+            // The second answer shows that the connection has stayed open.
+            if (!answers || !first.ask()) {
                 return false;
             }
             try (Connection second = connector.connect(target)) {
