@@ -48,7 +48,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyDockerUsesDockerJava = noClasses()
             .that()
-            .resideOutsideOfPackage("io.nonet.docker")
+            .resideOutsideOfPackage("io.nonet.docker..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.github.dockerjava..");
@@ -96,6 +96,7 @@ class ArchitectureTest {
                         Cluster.class.getPackageName(),
                         Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
+                        "io.nonet.docker.internal",
                         NonetExtension.class.getPackageName(),
                         Timeline.class.getPackageName());
         assertThat(classes.contain(ArchitectureTest.class)).isFalse();

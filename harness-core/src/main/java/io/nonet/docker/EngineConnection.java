@@ -79,6 +79,17 @@ public final class EngineConnection {
     }
 
     /**
+     * A plain client of the engine's API, for calls that take long. Close it after use.
+     *
+     * @param silence how long the engine may send nothing
+     * @throws EnvironmentUnusableException if there is no engine; a call throws it if the engine does not answer
+     */
+    public static DockerHttpClient openHttp(Duration silence) {
+        EngineConnection engine = find();
+        return http(engine.host, engine.tls, silence);
+    }
+
+    /**
      * Finds the engine without connecting to it. Looks at, in this order: the settings of the {@code docker} command (DOCKER_HOST or a
      * context), Testcontainers' properties file, the default socket, and whatever else Testcontainers finds.
      *
@@ -279,15 +290,19 @@ public final class EngineConnection {
                 .withDockerTlsVerify(false)
                 .withApiVersion("")
                 .build();
+        // The longest single call is the start of a container on a busy machine: seconds.
+        return DockerClientImpl.getInstance(config, http(host, tls, Duration.ofMinutes(1)));
+    }
+
+    private static DockerHttpClient http(URI host, @Nullable SSLConfig tls, Duration silence) {
         var http = new ZerodepDockerHttpClient.Builder()
                 .dockerHost(host)
                 .sslConfig(host.getScheme().equals("tcp") ? tls : UNUSED_TLS)
                 .connectionTimeout(Duration.ofSeconds(5))
-                // The longest single call is the start of a container on a busy machine: seconds.
-                .responseTimeout(Duration.ofMinutes(1))
+                .responseTimeout(silence)
                 .maxConnections(64)
                 .build();
-        return DockerClientImpl.getInstance(config, new EngineHttpClient(http, host));
+        return new EngineHttpClient(http, host);
     }
 
     /** Whether the engine is on this host. Always true for a socket, even if it is forwarded from another host. */

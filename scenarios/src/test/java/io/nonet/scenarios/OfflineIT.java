@@ -121,14 +121,7 @@ class OfflineIT {
                 }
                 """.formatted(word, url, curl.formatted("docker"), curl.formatted("bridge")))
                 .parse(cluster);
-        // Nonet would refuse the artifact. Planning the rest provides the image that a bridge needs.
-        PlannedJob.plan(
-                cluster,
-                new JobFile(
-                        "call.json",
-                        spec.with(job -> job.withArray("TaskGroups").remove(3))
-                                .json()
-                                .toString()));
+        // Without a plan, as with nomad job run: the clients have the image that a bridge needs.
         RunningJob job = RunningJob.run(cluster, spec);
         Polling.await("the end of all tasks", LIMIT)
                 .until(job::allocations, all -> all.size() == 4 && all.stream().allMatch(Allocation::isEnded));

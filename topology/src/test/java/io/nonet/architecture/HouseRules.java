@@ -33,6 +33,10 @@ public final class HouseRules {
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.topology"),
                     JavaClass.Predicates.resideInAPackage("io.nonet.topology.internal"))
+            // The same for the images of the host's engine.
+            .ignoreDependency(
+                    JavaClass.Predicates.resideInAPackage("io.nonet.docker"),
+                    JavaClass.Predicates.resideInAPackage("io.nonet.docker.internal"))
             // The same for a trial: its public types lead to its parts, which take the public values, such as a
             // disturbance.
             .ignoreDependency(

@@ -100,14 +100,13 @@ public final class ScenarioSettings extends CommandOptions {
     @Option(
             names = "--registry-mirror",
             paramLabel = "URL",
-            description = "A Docker Hub mirror for the clients. Images that no registry delivers are copied from this"
-                    + " computer's Docker engine.")
+            description = "A Docker Hub mirror for the clients, for images that your own Docker cannot pull.")
     private @Nullable String mirror;
 
     @Option(
             names = "--registry-login",
             paramLabel = "FILE",
-            description = "Registry credentials of docker login, such as ~/.docker/config.json.")
+            description = "A configuration of Docker with more logins. Your own need no option.")
     private @Nullable Path login;
 
     @Option(

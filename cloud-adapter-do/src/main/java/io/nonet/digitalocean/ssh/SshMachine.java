@@ -61,8 +61,8 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     private static final int LONGEST_CHECK = 12;
 
     private static final Duration FILES_LIMIT = Duration.ofSeconds(60);
-    /** Enough for an image of some hundred megabytes over a slow connection. */
-    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(10);
+    /** Enough for an image of 20 GB at 0.5 MB/s. A connection that breaks ends the command at once. */
+    private static final Duration ARCHIVE_LIMIT = Duration.ofHours(12);
     /** The port in the addresses of agents on a machine that is down; no program listens there. */
     private static final int CLOSED_PORT = 1;
 

@@ -26,9 +26,6 @@ final class ClientRestart {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String LOGIN = "/root/.docker/config.json";
-    /** Says {@code true} if the user has logins that only their computer can use. Like a login, it stays for later jobs. */
-    private static final String LACKS_LOGINS = "/etc/nonet/lacks-logins";
-
     private static final String PROXY = "/etc/nonet/dockerd-proxy";
     /** Key in the clients' {@code meta}: its value shows that a client runs with the new settings. */
     private static final String SETTINGS_ID = "nonet.settings";
@@ -55,12 +52,6 @@ final class ClientRestart {
         Parallel.forEach(clients, client -> configure(cluster.topology(), cluster.machine(client), registry, files));
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
-    }
-
-    /** Whether a credential store on the user's computer has logins that this client did not get. */
-    static boolean lacksLogins(Machine client) {
-        return client.exec(TIMEOUT, List.of("grep", "-qs", "true", LACKS_LOGINS))
-                .succeeded();
     }
 
     private static boolean hasSettings(Cluster cluster, String settingsId, NodeSpec client) {
@@ -94,10 +85,7 @@ final class ClientRestart {
     private static List<MachineFile> settings(
             JobNeeds.Registry registry, Optional<DockerLogin> login, String settingsId) {
         List<MachineFile> files = new ArrayList<>();
-        login.ifPresent(given -> {
-            files.add(new MachineFile(LOGIN, given.forClients(), 0600));
-            files.add(new MachineFile(LACKS_LOGINS, String.valueOf(given.usesStore()), 0600));
-        });
+        login.ifPresent(given -> files.add(new MachineFile(LOGIN, given.forClients(), 0600)));
         registry.mirror().ifPresent(mirror -> {
             ObjectNode engine = Json.object();
             engine.putArray("registry-mirrors").add(mirror);

@@ -4,7 +4,9 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
-import io.nonet.docker.LocalImage;
+import io.nonet.jobs.internal.image.ClusterImages;
+import io.nonet.jobs.internal.image.MissingImageException;
+import io.nonet.jobs.internal.image.PauseImage;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.junit.Story;
@@ -27,7 +29,7 @@ public final class EnvoyImages {
      */
     public static void provide(Cluster cluster) {
         provide(cluster, List.of(ProxyBlock.SIDECAR_IMAGE, ProxyBlock.GATEWAY_IMAGE));
-        JobImages.providePause(cluster);
+        PauseImage.provide(cluster);
     }
 
     /** The same for those of one job. */
@@ -65,27 +67,18 @@ public final class EnvoyImages {
 
     private static void provideImage(Cluster cluster, String name) {
         String other = System.getenv().getOrDefault(VARIABLE, "").strip();
-        if (other.isEmpty()) {
-            JobImages.provideImage(cluster, new JobImages.TaskImage(name, false), error -> missing(name, error));
-            return;
+        String wanted = other.isEmpty() ? name : other;
+        try {
+            if (other.isEmpty()) {
+                ClusterImages.of(cluster).provide(ClusterImages.name(name));
+            } else {
+                ClusterImages.of(cluster).provideAs(ClusterImages.name(other), List.of(name));
+            }
+        } catch (MissingImageException e) {
+            throw new EnvironmentUnusableException(
+                    "Connect needs Envoy's image " + wanted + ", " + e.getMessage(),
+                    e.remedy() + ". Or set " + VARIABLE + " to another image of Envoy, such as one of your own registry.",
+                    e);
         }
-        new Story(cluster.timeline())
-                .await("wait until the clients have " + other + " in place of " + name, LocalImage.LOAD_LIMIT, () -> {
-                    String error = JobImages.pullOnHost(other);
-                    LocalImage image = LocalImage.find(other).orElseThrow(() -> missing(other, error));
-                    Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> {
-                        if (!JobImages.hasImage(cluster.machine(client), name)) {
-                            image.copyTo(cluster.machine(client), name);
-                        }
-                    });
-                });
-    }
-
-    private static EnvironmentUnusableException missing(String image, String error) {
-        return new EnvironmentUnusableException(
-                "Connect needs Envoy's image " + image + ", which cannot be pulled and is not in your Docker engine: "
-                        + error,
-                "Get it with docker pull or docker load, or set " + VARIABLE
-                        + " to another image of Envoy, such as one of your own registry.");
     }
 }

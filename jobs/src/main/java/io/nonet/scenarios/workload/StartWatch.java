@@ -5,6 +5,7 @@ import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.vault.Engines;
@@ -75,9 +76,12 @@ public final class StartWatch {
      *
      * @throws TaskEndedException if Nomad has given up a task by its restart and reschedule policies. Nomad may reschedule for ever, so a
      *     task that has ended three times and is not restarted on its client counts as given up
+     * @throws JobFileException if a client cannot pull an image, which is not the job's failure
      */
     public void look() {
-        for (StoppedTask task : requireAlive()) {
+        List<StoppedTask> stopped = stoppedTasks();
+        requireImages(stopped);
+        for (StoppedTask task : requireAlive(stopped)) {
             String id = task.allocation().id() + " " + task.name() + " "
                     + task.cause().time();
             if (!reported.contains(id)) {
@@ -95,9 +99,20 @@ public final class StartWatch {
         }
     }
 
+    private void requireImages(List<StoppedTask> stopped) {
+        for (StoppedTask task : stopped) {
+            if (ClientPulls.isFailure(task.cause())) {
+                throw new JobFileException(message(task) + "\n  What to do: " + ClientPulls.REMEDY + ".");
+            }
+        }
+    }
+
     /** Does the same without reports; returns the tasks that do not run now. */
     List<StoppedTask> requireAlive() {
-        List<StoppedTask> stopped = stoppedTasks();
+        return requireAlive(stoppedTasks());
+    }
+
+    private List<StoppedTask> requireAlive(List<StoppedTask> stopped) {
         List<StoppedTask> givenUp = stopped.stream()
                 .filter(task -> task.isGivenUp() && !hasTemplateData(task.cause()))
                 .toList();

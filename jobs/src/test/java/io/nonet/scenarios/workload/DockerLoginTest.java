@@ -27,7 +27,6 @@ class DockerLoginTest {
         assertThat(login.forClients())
                 .isEqualTo("{\"auths\":{\"a\":{\"auth\":\"bWU6aHVudGVyMg==\"},\"b\":{\"identitytoken\":\"t0ken\"}}}");
         assertThat(login.passwords()).contains("hunter2", "bWU6aHVudGVyMg==", "t0ken");
-        assertThat(login.usesStore()).isFalse();
         assertThat(login.warning()).isEmpty();
     }
 
@@ -39,12 +38,11 @@ class DockerLoginTest {
                 "{\"auths\": null}",
                 ""
             })
-    void warnsIfTheClientsGetNoLogin(String text) throws IOException {
+    void warnsIfThereIsNeitherALoginNorAStore(String text) throws IOException {
         DockerLogin login = DockerLogin.read(write(text));
 
         assertThat(login.forClients()).isEqualTo("{\"auths\":{}}");
-        assertThat(login.usesStore()).isEqualTo(text.contains("cred"));
-        assertThat(login.warning()).isPresent();
+        assertThat(login.warning().isEmpty()).isEqualTo(text.contains("cred"));
     }
 
     @ParameterizedTest

@@ -7,74 +7,58 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
-import io.nonet.scenarios.workload.JobImages.TaskImage;
+import io.nonet.jobs.internal.image.ClusterImages;
+import io.nonet.jobs.internal.model.DriverSettings.Login;
+import io.nonet.jobs.internal.model.TaskBlock;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskImageTest {
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "Head \"http://r:5000/v2/shop/manifests/1\": no basic auth credentials | --registry-login",
-                "pull access denied for shop, repository does not exist or may require 'docker login' | --registry-login",
-                "unauthorized: authentication required | --registry-login",
-                "manifest for r:5000/shop:1 not found: manifest unknown | docker build --tag r:5000/shop:1",
-                "dial tcp: lookup r on 10.0.0.2:53: no such host | docker build --tag r:5000/shop:1"
-            })
-    void advisesALoginOrABuildIfAPullFails(String error, String advice) {
-        assertThat(JobImages.advice("r:5000/shop:1", error)).contains(advice);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "shop, true",
-        "shop:latest, true",
-        "registry:5000/shop, true",
-        "registry:5000/shop:latest, true",
-        "shop:1, false",
-        "registry:5000/shop:1, false",
-        "shop@sha256:12, false",
-        "registry:5000/shop@sha256:12, false",
-        "shop:latest@sha256:12, true"
-    })
-    void pullsTheLatestTagEachTime(String name, boolean alwaysPulled) {
-        assertThat(image(task("docker", name), false)).contains(new TaskImage(name, alwaysPulled));
-    }
+    private static final String DIGEST = "sha256:" + "0123456789abcdef".repeat(4);
 
     @ParameterizedTest
     @CsvSource({
         "shop, shop:copy",
+        "registry:5000/shop, registry:5000/shop:copy",
         "registry:5000/shop:latest, registry:5000/shop:copy",
         "registry:5000/shop:1, registry:5000/shop:1",
-        "shop:1@sha256:12, shop:copy"
+        "shop@DIGEST, shop:copy-0123456789ab",
+        "shop:latest@DIGEST, shop:copy-0123456789ab"
     })
     void givesACopyANameThatClientsDoNotPull(String name, String copy) {
-        assertThat(image(task("docker", name), false).map(TaskImage::copyName)).contains(copy);
+        assertThat(ClusterImages.copyName(ClusterImages.name(name.replace("DIGEST", DIGEST))))
+                .isEqualTo(copy);
     }
 
     @Test
-    void pullsEachTimeIfTheTaskForcesIt() {
-        ObjectNode task = task("docker", "shop:1");
-        task.withObject("/Config").put("force_pull", true);
+    void fillsInTheVariablesThatTheFileTells() {
+        ObjectNode task = task("docker", "https://${REGISTRY}/shop:${NOMAD_META_version}-${attr.cpu.arch}");
+        task.putObject("Env").put("REGISTRY", "r.io");
+        task.putObject("Meta").put("version", "$1");
 
-        assertThat(image(task, false)).map(TaskImage::alwaysPulled).contains(true);
+        assertThat(JobImages.imageOf(block(task))).contains("r.io/shop:$1-${attr.cpu.arch}");
     }
 
     @Test
-    void isEmptyWhereTheImageCannotBeChecked() {
+    void knowsWhetherTheFileTellsTheLogin() {
+        ObjectNode task = task("docker", "r.io/shop:1");
+        task.withObject("/Config").putArray("auth").addObject().put("username", "me").put("password", "${TOKEN}");
+        assertThat(block(task).settings().get().login().map(Login::hasVariables)).contains(true);
+
+        task.putObject("Env").put("TOKEN", "hunter2");
+        assertThat(block(task).settings().get().login()).contains(new Login("me", "hunter2"));
+        assertThat(block(task).settings().get().toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void isEmptyWhereNoClientPulls() {
         ObjectNode loaded = task("docker", "shop");
         loaded.withObject("/Config").put("load", "shop.tar");
 
-        ObjectNode guarded = task("docker", "registry:5000/shop:1");
-        guarded.withObject("/Config").putArray("auth").addObject().put("username", "shop");
-
-        assertThat(image(loaded, false)).isEqualTo(Optional.empty());
-        assertThat(image(guarded, false)).isEmpty();
-        assertThat(image(task("docker", "shop:${meta.version}"), false)).isEmpty();
-        assertThat(image(task("exec", "shop"), false)).isEmpty();
+        assertThat(JobImages.imageOf(block(loaded))).isEmpty();
+        assertThat(JobImages.imageOf(block(task("exec", "shop")))).isEmpty();
     }
 
     private static ObjectNode task(String driver, String image) {
@@ -83,9 +67,9 @@ class TaskImageTest {
         return task;
     }
 
-    private static Optional<TaskImage> image(ObjectNode task, boolean isOffline) {
+    private static TaskBlock block(ObjectNode task) {
         JobSpec job = TestingJob.job("{}")
                 .with(json -> json.withArray("/TaskGroups/0/Tasks").add(task));
-        return TaskImage.of(JobModel.of(job).tasks().get(0), isOffline);
+        return JobModel.of(job).tasks().get(0);
     }
 }

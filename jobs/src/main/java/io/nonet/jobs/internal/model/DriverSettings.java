@@ -10,8 +10,9 @@ import java.util.Optional;
  * The block {@code config} of a task.
  *
  * @param names those of all its settings
+ * @param resolvedImage the image with the values of the variables that the job file tells
  * @param loadsImage whether the image comes from an archive
- * @param hasLogin whether it has a block {@code auth}
+ * @param login its block {@code auth}
  * @param usesHostNetwork by {@code host_network}, which the driver for containerd has
  * @param volumes such as {@code /srv:/data:ro}
  * @param namespaceModes by kind, such as {@code host} for {@code pid}
@@ -20,9 +21,10 @@ public record DriverSettings(
         Origin origin,
         List<String> names,
         Optional<String> image,
+        Optional<String> resolvedImage,
         boolean hasCommand,
         boolean loadsImage,
-        boolean hasLogin,
+        Optional<Login> login,
         boolean forcesPull,
         boolean usesHostNetwork,
         List<String> volumes,
@@ -32,5 +34,18 @@ public record DriverSettings(
         names = List.copyOf(names);
         volumes = List.copyOf(volumes);
         namespaceModes = Collections.unmodifiableMap(new LinkedHashMap<>(namespaceModes));
+    }
+
+    /** For the image's registry. */
+    public record Login(String user, String password) {
+        /** Whether only the running task knows a part, as one from a template. */
+        public boolean hasVariables() {
+            return Variables.PATTERN.matcher(user + " " + password).find();
+        }
+
+        @Override
+        public String toString() {
+            return "Login";
+        }
     }
 }

@@ -44,9 +44,6 @@ public record ServiceBlock(
         boolean isAtHost,
         boolean hasIdentity,
         Hidden<List<String>> texts) {
-    /** {@code envRe} in {@code helper/args/args.go} of Nomad 1.4.3. */
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{[A-Za-z0-9_.-]+}");
-
     /** Start of the ids of all services that Nomad registers; the allocation's id follows. */
     public static final String ID_PREFIX = "_nomad-task-";
 
@@ -65,7 +62,7 @@ public record ServiceBlock(
 
     /** Whether clients complete the name with values of their own. */
     public boolean hasVariableInName() {
-        return VARIABLE.matcher(name).find();
+        return Variables.PATTERN.matcher(name).find();
     }
 
     public boolean mayBeNamed(String nameInConsul) {
@@ -159,7 +156,7 @@ public record ServiceBlock(
 
     /** A regular expression for a text whose variables the client has replaced. */
     private static String pattern(String text) {
-        return Stream.of(VARIABLE.split(text, -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        return Stream.of(Variables.PATTERN.split(text, -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
     }
 
     @Override

@@ -43,7 +43,7 @@ final class TaskReader {
                         .distinct()
                         .toList(),
                 Hidden.of(texts),
-                Hidden.of(settings(task.block("Config"))),
+                Hidden.of(settings(task.block("Config"), environment)),
                 Hidden.of(task.map("Env")),
                 task.text("Config/network_mode"),
                 task.texts("Config/ports"),
@@ -79,18 +79,26 @@ final class TaskReader {
         return new TaskBlock.Identity(identity.origin(), identity.text("Name"), identity.texts("Audience"));
     }
 
-    private static DriverSettings settings(Block settings) {
+    private static DriverSettings settings(Block settings, Map<String, String> environment) {
         Map<String, String> modes = new LinkedHashMap<>();
         Stream.of("pid", "ipc", "uts", "userns")
                 .forEach(kind -> settings.givenText(kind + "_mode").ifPresent(mode -> modes.put(kind, mode)));
+        Optional<String> image =
+                Optional.of(settings.text("image")).filter(any -> settings.json().hasNonNull("image"));
+        // A list in HCL, and an object in some files in JSON.
+        Optional<DriverSettings.Login> login = settings.givenBlock("auth/0")
+                .or(() -> settings.givenBlock("auth"))
+                .map(auth -> new DriverSettings.Login(
+                        Variables.resolve(auth.text("username"), environment),
+                        Variables.resolve(auth.text("password"), environment)));
         return new DriverSettings(
                 settings.origin(),
                 settings.json().propertyStream().map(Map.Entry::getKey).toList(),
-                Optional.of(settings.text("image"))
-                        .filter(any -> settings.json().hasNonNull("image")),
+                image,
+                image.map(name -> Variables.resolve(name, environment)),
                 settings.json().hasNonNull("command"),
                 !settings.text("load").isEmpty(),
-                settings.hasAny("auth"),
+                login,
                 settings.isTrue("force_pull"),
                 settings.isTrue("host_network"),
                 settings.texts("volumes"),

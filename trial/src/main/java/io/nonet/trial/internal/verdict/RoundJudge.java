@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;
@@ -182,6 +183,17 @@ public final class RoundJudge {
                     Findings.NOT_SHOWN,
                     "The job does not work with the value that Nonet made up, which may be right. --stand-ins tests its templates alone.\n"
                             + failures);
+        }
+        Optional<TaskEvents.Happened> pull = round.jobs().stream()
+                .flatMap(any -> any.groups().stream())
+                .flatMap(seen -> events(seen).all().stream())
+                .filter(one -> ClientPulls.isPull(one.event()))
+                .reduce((first, next) -> ClientPulls.isFailure(first.event()) ? first : next);
+        if (Findings.anyFailure(findings) && pull.isPresent()) {
+            return excused(
+                    "image-pull",
+                    "A client had to pull the image of " + pull.get().subject() + " meanwhile: "
+                            + pull.get().event().displayMessage() + ". " + ClientPulls.REMEDY + ".\n" + failures);
         }
         // No trouble elsewhere explains that an instance leaves its data behind.
         boolean lostData = findings.stream().anyMatch(GroupData::isLoss);

@@ -1,0 +1,236 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.docker.EngineConnection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The images of this host's engine. It calls the engine's API itself, since docker-java's commands refuse names that Docker accepts.
+ *
+ * <p>No call has a time limit as a whole. One ends if the engine is silent for too long.
+ */
+public final class HostImages implements AutoCloseable {
+    /** An engine says nothing while it unpacks a layer, or prepares an archive. This is enough for 100 GB at 60 MB/s. */
+    private static final Duration SILENCE = Duration.ofMinutes(30);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final DockerHttpClient engine;
+    /** Empty for the engine's own. */
+    private final Optional<String> architecture;
+
+    /**
+     * An image that the engine has.
+     *
+     * @param architecture as Go names it, such as {@code arm64}
+     * @param bytes its size as the engine counts it, packed or not
+     * @param isPulled whether it may have come from a registry
+     */
+    public record Image(String id, String architecture, long bytes, boolean isPulled) {}
+
+    private HostImages(DockerHttpClient engine, Optional<String> architecture) {
+        this.engine = engine;
+        this.architecture = architecture;
+    }
+
+    /**
+     * Connects to the engine, for images of its own architecture.
+     *
+     * @throws EnvironmentUnusableException if there is none; later calls throw it if it does not answer
+     */
+    public static HostImages open() {
+        return open(SILENCE);
+    }
+
+    /** The same, with another limit for the engine's silence. */
+    public static HostImages open(Duration silence) {
+        return new HostImages(EngineConnection.openHttp(silence), Optional.empty());
+    }
+
+    /** The same for machines of this architecture. A laptop's may differ from that of droplets. */
+    public static HostImages openFor(String wanted) {
+        HostImages own = open();
+        try {
+            return own.read("/version").map(about -> about.path("Arch").asText()).equals(Optional.of(wanted))
+                    ? own
+                    : new HostImages(own.engine, Optional.of(wanted));
+        } catch (EnvironmentUnusableException e) {
+            own.close();
+            throw e;
+        }
+    }
+
+    /** Empty if the engine has no such image. */
+    public Optional<Image> find(ImageName name) {
+        return read("/images/" + name.exact() + "/json" + platform()).map(HostImages::image);
+    }
+
+    /** Finds an image by its id, or the start of that. */
+    public Optional<Image> findById(String id) {
+        return id.matches("(sha256:)?[0-9a-f]+")
+                ? read("/images/" + id + "/json").map(HostImages::image)
+                : Optional.empty();
+    }
+
+    private static Image image(JsonNode json) {
+        return new Image(
+                json.path("Id").asText(),
+                json.path("Architecture").asText(""),
+                json.path("Size").asLong(),
+                !json.path("RepoDigests").isEmpty());
+    }
+
+    /** Only containerd's image store has several platforms under one name. Engines that cannot choose ignore this. */
+    private String platform() {
+        return architecture
+                .map(name -> "?platform=" + encoded("{\"os\":\"linux\",\"architecture\":\"" + name + "\"}"))
+                .orElse("");
+    }
+
+    /**
+     * Has the engine pull an image. If the registry refuses a login, it tries the next, and at last none.
+     *
+     * @param progress is told each advance in words; may end the pull by an exception
+     * @return the engine's error, for the first login if all were refused; empty if it has the image now
+     */
+    public Optional<String> pull(ImageName name, List<RegistryLogin> logins, Consumer<String> progress) {
+        Optional<String> first = Optional.empty();
+        for (RegistryLogin login :
+                Stream.concat(logins.stream(), Stream.of(RegistryLogin.NONE)).toList()) {
+            Optional<String> error = pullWith(name, login, progress);
+            if (error.filter(words -> PullError.of(name.toString(), words).mayBeLogin())
+                    .isEmpty()) {
+                return error;
+            }
+            first = first.isPresent() ? first : error;
+        }
+        return first;
+    }
+
+    private Optional<String> pullWith(ImageName name, RegistryLogin login, Consumer<String> progress) {
+        Request request = Request.builder()
+                .method(Request.Method.POST)
+                .path("/images/create?fromImage=" + encoded(name.exact())
+                        + architecture.map("&platform=linux/"::concat).orElse(""))
+                .putHeader("X-Registry-Auth", login.header(RegistryLogins.server(name.registry())))
+                .build();
+        try (Response response = engine.execute(request)) {
+            if (response.getStatusCode() != 200) {
+                return Optional.of(message(response));
+            }
+            Layers layers = new Layers();
+            MappingIterator<JsonNode> events = JSON.readerFor(JsonNode.class).readValues(response.getBody());
+            while (events.hasNextValue()) {
+                JsonNode event = events.nextValue();
+                if (event.has("errorDetail") || event.has("error")) {
+                    return Optional.of(event.at("/errorDetail/message").asText(event.path("error").asText()));
+                }
+                progress.accept(layers.after(event));
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("the connection to your engine broke: " + e.getMessage());
+        }
+    }
+
+    /** Reads an image as the archive that {@code docker save} writes. */
+    void save(Image image, ArchiveReader reader) throws IOException {
+        try (Response response = get("/images/" + image.id() + "/get" + platform())) {
+            if (response.getStatusCode() != 200) {
+                throw new IOException(message(response));
+            }
+            reader.read(response.getBody());
+        }
+    }
+
+    interface ArchiveReader {
+        void read(InputStream archive) throws IOException;
+    }
+
+    private Optional<JsonNode> read(String path) {
+        try (Response response = get(path)) {
+            // 400 is for a name that the engine refuses. A pull then says why.
+            if (response.getStatusCode() == 404 || response.getStatusCode() == 400) {
+                return Optional.empty();
+            }
+            if (response.getStatusCode() != 200) {
+                throw new IOException(message(response));
+            }
+            return Optional.of(JSON.readTree(response.getBody()));
+        } catch (IOException e) {
+            throw new EnvironmentUnusableException(
+                    "Your Docker engine fails to answer GET " + path + ": " + e.getMessage(),
+                    "See whether docker images works; the engine's log says more.",
+                    e);
+        }
+    }
+
+    private Response get(String path) {
+        return engine.execute(
+                Request.builder().method(Request.Method.GET).path(path).build());
+    }
+
+    private static String message(Response response) throws IOException {
+        String body = new String(response.getBody().readAllBytes(), UTF_8).strip();
+        return body.startsWith("{") ? JSON.readTree(body).path("message").asText(body) : body;
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    /** Such as {@code 120 MB}, in the units that Docker prints. */
+    public static String megabytes(long bytes) {
+        return (bytes + 999_999) / 1_000_000 + " MB";
+    }
+
+    @Override
+    public void close() {
+        try {
+            engine.close();
+        } catch (IOException expected) {
+            // All calls have ended.
+        }
+    }
+
+    /** Sums up the events of a pull. The engine tells a layer's size only once it downloads it. */
+    private static final class Layers {
+        private final Map<String, Long> sizes = new HashMap<>();
+        private final Map<String, Long> downloaded = new HashMap<>();
+        private final Map<String, Boolean> isUnpacked = new HashMap<>();
+
+        String after(JsonNode event) {
+            String layer = event.path("id").asText();
+            switch (event.path("status").asText()) {
+                case "Pulling fs layer" -> isUnpacked.put(layer, false);
+                case "Downloading" -> {
+                    sizes.put(layer, event.at("/progressDetail/total").asLong());
+                    downloaded.put(layer, event.at("/progressDetail/current").asLong());
+                }
+                case "Download complete" -> downloaded.merge(layer, sizes.getOrDefault(layer, 0L), Math::max);
+                case "Pull complete" -> isUnpacked.put(layer, true);
+                default -> {}
+            }
+            long bytes = downloaded.values().stream().mapToLong(Long::longValue).sum();
+            long unpacked = isUnpacked.values().stream().filter(is -> is).count();
+            return megabytes(bytes) + " downloaded, " + unpacked + " of " + isUnpacked.size() + " layers unpacked";
+        }
+    }
+}

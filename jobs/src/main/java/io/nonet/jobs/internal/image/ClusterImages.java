@@ -1,0 +1,276 @@
+package io.nonet.jobs.internal.image;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Parallel;
+import io.nonet.docker.internal.HostImages;
+import io.nonet.docker.internal.HostImages.Image;
+import io.nonet.docker.internal.ImageName;
+import io.nonet.docker.internal.ImageTransfer;
+import io.nonet.docker.internal.PullError;
+import io.nonet.docker.internal.RegistryLogins;
+import io.nonet.junit.Story;
+import io.nonet.topology.Driver;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Gets images onto a cluster's clients. The user's engine pulls what it lacks, and the clients get a copy. They pull by themselves only
+ * where they have a way to a registry that the engine has not.
+ */
+public final class ClusterImages {
+    private static final Duration SHORT = Duration.ofSeconds(30);
+    /** A client's engine gives up by itself if the registry is silent. */
+    private static final Duration CLIENT_PULL = Duration.ofHours(12);
+
+    /** Fails if the kernel certainly runs no programs of other architectures. Containers do not have this file system mounted. */
+    private static final String MAY_EMULATE = """
+            grep -q binfmt_misc /proc/filesystems || exit 1
+            entries=$(unshare --mount sh -c 'mount -t binfmt_misc none /mnt && ls /mnt') || exit 0
+            echo "$entries" | grep -Eiq "rosetta|fex|box64|$1"
+            """;
+
+    private final Cluster cluster;
+    private final List<Machine> clients;
+    private final UnaryOperator<RegistryLogins> logins;
+    private final boolean hasOwnWay;
+
+    private ClusterImages(
+            Cluster cluster, List<Machine> clients, UnaryOperator<RegistryLogins> logins, boolean hasOwnWay) {
+        this.cluster = cluster;
+        this.clients = List.copyOf(clients);
+        this.logins = logins;
+        this.hasOwnWay = hasOwnWay;
+    }
+
+    /** For all clients that run containers. */
+    public static ClusterImages of(Cluster cluster) {
+        return of(
+                cluster,
+                cluster.topology().nomadClients(Driver.DOCKER).stream()
+                        .map(cluster::machine)
+                        .toList());
+    }
+
+    /** For these clients. */
+    public static ClusterImages of(Cluster cluster, List<Machine> clients) {
+        return new ClusterImages(cluster, clients, UnaryOperator.identity(), false);
+    }
+
+    /** The same with logins that are tried before the user's own. */
+    public ClusterImages withLogins(UnaryOperator<RegistryLogins> adding) {
+        return new ClusterImages(cluster, clients, adding, hasOwnWay);
+    }
+
+    /** The same for clients that were given a mirror or a proxy, or not. */
+    public ClusterImages withOwnWay(boolean isGiven) {
+        return new ClusterImages(cluster, clients, logins, isGiven);
+    }
+
+    /**
+     * Reads the name of an image.
+     *
+     * @throws MissingImageException if no image can have it
+     */
+    public static ImageName name(String text) {
+        return ImageName.parse(text)
+                .orElseThrow(() -> new MissingImageException(
+                        "which is no name of an image",
+                        "write it as [REGISTRY/]REPOSITORY[:TAG][@DIGEST], with the repository in lower case",
+                        false));
+    }
+
+    /**
+     * The name under which Nomad takes a client's copy without asking a registry. It pulls {@code latest} each time ({@code createImage} in
+     * {@code drivers/docker/driver.go}), and a copy has no digest.
+     */
+    public static String copyName(ImageName name) {
+        return name.digest()
+                .map(digest -> name.repository() + ":copy-" + digest.replaceFirst(".*:(.{12}).*", "$1"))
+                .orElse(name.isLatest() ? name.repository() + ":copy" : name.toString());
+    }
+
+    /**
+     * Returns once all clients have an image under its {@link #copyName}, and under its own name unless that has a digest.
+     *
+     * @return whether any client lacked it
+     * @throws MissingImageException if it is not to be had
+     * @throws MachineException if a client fails
+     */
+    public boolean provide(ImageName name) {
+        return provideAs(
+                name,
+                Stream.of(name.toString(), copyName(name))
+                        .filter(one -> !one.contains("@"))
+                        .distinct()
+                        .toList());
+    }
+
+    /** The same under other names. */
+    public boolean provideAs(ImageName name, List<String> names) {
+        if (clients.isEmpty()) {
+            return false;
+        }
+        String architecture = architecture();
+        Optional<HostImages> engine = engine(architecture);
+        try {
+            Optional<Image> local = engine.flatMap(host -> host.find(name));
+            // Such as one that was built on the clients.
+            if (local.isEmpty() && !Parallel.map(clients, client -> tag(client, name, names)).contains(false)) {
+                return false;
+            }
+            if (engine.isEmpty()) {
+                return pullOnClients(name, names, "this computer has no Docker engine", "", architecture);
+            }
+            HostImages host = engine.get();
+            if (local.filter(image -> !image.isPulled() || runs(image, architecture)).isEmpty()) {
+                RegistryLogins found = logins.apply(new RegistryLogins(name)).addUsers(System.getenv());
+                Optional<String> error = pull(host, name, found);
+                if (error.isPresent() && local.isEmpty()) {
+                    String more = lines(found.problems().stream());
+                    return pullOnClients(name, names, error.get(), more, architecture);
+                }
+                local = host.find(name);
+            }
+            Image image = local.orElseThrow(() -> MissingImageException.ofPull(
+                    name, "the engine does not list it after its pull", "", architecture));
+            requireArchitecture(name, image, architecture);
+            return copy(new ImageTransfer(host, image, names), name);
+        } finally {
+            engine.ifPresent(HostImages::close);
+        }
+    }
+
+    /** Empty if none answers: a cluster of droplets needs none. */
+    private static Optional<HostImages> engine(String architecture) {
+        try {
+            return Optional.of(HostImages.openFor(architecture));
+        } catch (EnvironmentUnusableException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> pull(HostImages host, ImageName name, RegistryLogins found) {
+        return Progress.step(
+                cluster.timeline(),
+                "pull " + name + " with your Docker",
+                progress -> host.pull(name, found.found(), progress));
+    }
+
+    private boolean copy(ImageTransfer transfer, ImageName name) {
+        List<Machine> lacking = Parallel.byItem(clients, transfer::nameCopy).entrySet().stream()
+                .filter(has -> !has.getValue())
+                .map(has -> has.getKey())
+                .toList();
+        if (lacking.isEmpty()) {
+            return false;
+        }
+        try {
+            return Progress.step(cluster.timeline(), "copy " + name + " to the clients", progress -> {
+                transfer.copyTo(lacking, progress);
+                return true;
+            });
+        } catch (MachineException e) {
+            String error = Story.reason(e);
+            String remedy =
+                    switch (PullError.of(name.toString(), error)) {
+                        case FORMAT ->
+                            "its layers are probably packed with zstd, and this cluster's Docker is older than 23. Launch a new cluster";
+                        case FULL_DISK ->
+                            "make room for the clients: while it loads the image, each needs three times its size";
+                        default -> throw e;
+                    };
+            throw new MissingImageException("which the clients cannot load: " + error, remedy, true);
+        }
+    }
+
+    /**
+     * Lets the clients try, if they may do better than the user's engine.
+     *
+     * @param error that engine's
+     */
+    private boolean pullOnClients(ImageName name, List<String> names, String error, String more, String architecture) {
+        PullError kind = PullError.of(name.toString(), error);
+        boolean mayHelp = hasOwnWay || kind == PullError.UNREACHABLE || kind == PullError.FORMAT || kind == PullError.OTHER;
+        if (cluster.topology().offline() || !mayHelp) {
+            throw MissingImageException.ofPull(name, error, more, architecture);
+        }
+        List<String> errors = Progress.step(
+                cluster.timeline(),
+                "pull " + name + " on the clients, since your Docker cannot",
+                progress -> Parallel.map(clients, client -> pullOn(client, name, names)).stream()
+                        .flatMap(Optional::stream)
+                        .toList());
+        if (!errors.isEmpty()) {
+            // Where only the clients got an answer, theirs has the remedy.
+            boolean isTelling = PullError.of(name.toString(), errors.get(0)) != PullError.UNREACHABLE
+                    && (kind == PullError.UNREACHABLE || kind == PullError.OTHER);
+            throw isTelling
+                    ? MissingImageException.ofPull(
+                            name, errors.get(0), lines(Stream.of("That is a client's error. On this computer: " + error)), architecture)
+                    : MissingImageException.ofPull(
+                            name,
+                            error,
+                            more + lines(Stream.of("The clients cannot pull it, either: " + errors.get(0)).filter(any -> hasOwnWay)),
+                            architecture);
+        }
+        return true;
+    }
+
+    private static Optional<String> pullOn(Machine client, ImageName name, List<String> names) {
+        ExecResult pulled = client.exec(CLIENT_PULL, List.of("docker", "pull", "--quiet", name.toString()));
+        return pulled.succeeded() && tag(client, name, names)
+                ? Optional.empty()
+                : Optional.of(pulled.stderr().strip().replaceFirst("^Error response from daemon: ", ""));
+    }
+
+    private static String lines(Stream<String> lines) {
+        return lines.map("\n  "::concat).reduce("", String::concat);
+    }
+
+    /** False if the client has no such image. */
+    private static boolean tag(Machine client, ImageName name, List<String> names) {
+        return names.stream()
+                .allMatch(other -> client.exec(SHORT, List.of("docker", "tag", name.toString(), other))
+                        .succeeded());
+    }
+
+    /** As Go names it. */
+    private String architecture() {
+        return clients.get(0)
+                .run(SHORT, "cannot tell its architecture", List.of("dpkg", "--print-architecture"))
+                .strip();
+    }
+
+    private boolean runs(Image image, String architecture) {
+        String own = image.architecture();
+        if (own.isEmpty() || own.equals(architecture) || (own + architecture).matches("386amd64|armarm64")) {
+            return true;
+        }
+        String emulator = own.replace("amd64", "x86_64|amd64").replace("arm64", "aarch64|arm64");
+        return clients.get(0)
+                .exec(SHORT, List.of("sh", "-c", MAY_EMULATE, "sh", emulator))
+                .succeeded();
+    }
+
+    private void requireArchitecture(ImageName name, Image image, String architecture) {
+        if (!runs(image, architecture)) {
+            throw new MissingImageException(
+                    "which is for the architecture " + image.architecture() + "; the clients have " + architecture
+                            + ", and emulate no other",
+                    "choose a tag for linux/" + architecture + ", or build one: docker build --platform linux/" + architecture,
+                    false);
+        }
+        if (!image.architecture().isEmpty() && !image.architecture().equals(architecture)) {
+            new Story(cluster.timeline())
+                    .warn("The image " + name + " is for " + image.architecture() + ", and the clients have " + architecture
+                            + ". If it is emulated, its tasks are slower than in production.");
+        }
+    }
+}
