@@ -76,7 +76,10 @@ record Procedure(Cluster cluster) {
                     .atMost(limit)
                     .until(() -> {
                         Optional<String> now = look(problem);
-                        last.set(now);
+                        // The limit interrupts a look that is under way, which then says nothing about the cluster.
+                        if (!Thread.currentThread().isInterrupted()) {
+                            last.set(now);
+                        }
                         return now.isEmpty() || isHopeless.getAsBoolean();
                     });
         } catch (ConditionTimeoutException e) {
