@@ -1,4 +1,5 @@
 variable "dc" {}
+variable "more" {}
 variable "replicas" { type = number }
 variable "limits" {
   type = object({ cpu = number, tags = list(string) })
@@ -105,6 +106,9 @@ job "sink" {
         env         = true
         data        = <<-EOT
           {{ key "app/env" }}
+          ${var.more}
+          {{ $line := key "app/line" | trimSpace }}{{ $line }}
+          {{ range safeTree "app/tree" }}{{ .Key }}="{{ .Value }}"{{ end }}
           N={{ key "app/n" | parseInt | add 1 }}
           M={{ key (printf "app/%s" (env "NOMAD_JOB_NAME")) }}
           O={{ printf "app/%s" "o" | key }}

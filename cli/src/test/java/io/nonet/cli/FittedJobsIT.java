@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -156,6 +157,28 @@ class FittedJobsIT {
         assertThat(jobs.at("/0/missing").toString()).contains("windows", "qemu", "--var");
         assertThat(jobs.at("/1/missing").toString()).contains("jinja2");
         assertThat(jobs.at("/2/advice").findValuesAsText("stanza")).containsExactly("shutdown_delay");
+        assertThat(folder.resolve("runs")).doesNotExist();
+    }
+
+    @Test
+    void anInvalidJobIsRefusedBeforeALaunch() throws Exception {
+        Files.writeString(
+                folder.resolve("quick.nomad"), WEB.formatted(1, "meta.a", "b").replace("\"2s\"", "\"1ms\""));
+        // Only a server knows that a sidecar needs a bridge.
+        Files.writeString(
+                folder.resolve("mesh.nomad"),
+                WEB.formatted(1, "meta.a", "b").replace("check {", "connect {\nsidecar_service {}\n}\ncheck {"));
+
+        for (Map.Entry<String, String> file :
+                Map.of("quick.nomad", "1ms", "mesh.nomad", "requires bridge").entrySet()) {
+            TestingCommand command = TestingCommand.start(folder, "try", file.getKey(), "--stand-ins");
+            try {
+                assertThat(command.exitCode()).as(command.said()).isEqualTo(ExitCode.USAGE);
+            } finally {
+                command.end();
+            }
+            assertThat(command.said()).contains(file.getKey(), file.getValue());
+        }
         assertThat(folder.resolve("runs")).doesNotExist();
     }
 

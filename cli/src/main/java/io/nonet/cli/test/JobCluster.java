@@ -5,6 +5,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
 import io.nonet.docker.LoneMachine;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Option;
 /** Chooses the cluster for a user's jobs, and has the options for that. */
 public final class JobCluster extends CommandOptions {
     private static final String SAVED = "# The cluster that Nonet assumed for ";
+
+    private static final int VALIDATIONS_AT_ONCE = 4;
 
     @Option(
             names = "--allow-privileged",
@@ -64,17 +67,36 @@ public final class JobCluster extends CommandOptions {
     /**
      * Has Nomad parse the files, on a machine that belongs to no cluster.
      *
-     * @throws JobFileException if a file is wrong
+     * @param withBatchJobs whether these will run, too
+     * @throws JobFileException if a file is wrong, or Nomad calls a job invalid that will run
      */
-    public List<AdaptedJob> read(CliContext context, TopologyOptions options, Topology base, List<JobFile> files) {
+    public List<AdaptedJob> read(
+            CliContext context, TopologyOptions options, Topology base, List<JobFile> files, boolean withBatchJobs) {
         if (!options.leavesClientsOpen(context)) {
             requireNoOptions("with a topology file of your own");
         }
         try (LoneMachine lone = start(context, base)) {
-            return JobFile.together(files).stream()
+            List<AdaptedJob> jobs = JobFile.together(files).stream()
                     .map(file -> read(file, lone.machine(), base))
                     .toList();
+            // One that lacks a variable is refused for that.
+            List<AdaptedJob> complete = running(jobs, withBatchJobs).stream()
+                    .filter(job -> job.unset().isEmpty())
+                    .toList();
+            Topology topology = ClusterFit.complete(base, complete).topology();
+            try {
+                Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
+            } catch (JobFileException e) {
+                throw new JobFileException(withoutSecrets(files, Story.reason(e)));
+            }
+            return jobs;
         }
+    }
+
+    private static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean withBatchJobs) {
+        return jobs.stream()
+                .filter(job -> withBatchJobs || !job.spec().type().endsWith("batch"))
+                .toList();
     }
 
     /**
@@ -87,9 +109,7 @@ public final class JobCluster extends CommandOptions {
             CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
         boolean choosesClients = options.leavesClientsOpen(context);
         List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
-        List<AdaptedJob> running = jobs.stream()
-                .filter(job -> withBatchJobs || !job.spec().type().endsWith("batch"))
-                .toList();
+        List<AdaptedJob> running = running(jobs, withBatchJobs);
         if (running.isEmpty()) {
             PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
         }

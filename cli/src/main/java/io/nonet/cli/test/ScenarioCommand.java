@@ -254,7 +254,7 @@ public final class ScenarioCommand extends CliCommand {
                 List<JobFile> files =
                         JobSettings.read(own.properties()).stream().toList();
                 topologies.computeIfPresent(ScenarioSettings.OWN_JOB, (name, base) -> jobCluster
-                        .choose(context, options, base, jobCluster.read(context, options, base, files), true)
+                        .choose(context, options, base, jobCluster.read(context, options, base, files, true), true)
                         .topology());
                 words.computeIfPresent(ScenarioSettings.OWN_JOB, (name, some) -> Stream.concat(
                                 some.stream(), jobCluster.words().stream())

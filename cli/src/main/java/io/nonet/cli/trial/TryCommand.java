@@ -227,7 +227,7 @@ public final class TryCommand extends CliCommand {
             return new FittedCluster(base, List.of(), List.of());
         }
         context.buildNonDefaultImages(base);
-        List<AdaptedJob> jobs = jobCluster.read(context, options, base, trial.files);
+        List<AdaptedJob> jobs = jobCluster.read(context, options, base, trial.files, trial.onlyStarts());
         trial.read = Optional.of(jobs);
         trial.requireCachesIn(jobs);
         return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());

@@ -10,6 +10,7 @@ import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,8 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     private AdaptedJob withStandIns() {
-        StandIns standIns = new StandIns(spec);
+        StandIns standIns =
+                new StandIns(spec, text -> !unset.isEmpty() && VariablePlaceholders.mayHaveMade(text, file.hcl()));
         AdaptedJob job = new AdaptedJob(file, standIns.spec, substitutes, List.of());
         List<String> madeUp = new ArrayList<>(
                 unset.stream().map(name -> "the variable " + name).toList());
@@ -254,9 +256,52 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return found;
     }
 
-    /** Why Nomad's command calls the job invalid; empty if it does not. Needs no agent on that machine. */
+    /** Why Nomad calls the job invalid; empty if it does not. Needs no agent on that machine. */
     public Optional<String> invalidity(Machine machine) {
-        return NomadCommand.validate(machine, spec);
+        return JobValidation.errors(machine, spec, false).map(AdaptedJob::inOneLine);
+    }
+
+    /** The same for the job as a cluster of this topology would get it. Empty also if that has the wrong version, which is an obstacle. */
+    public Optional<String> invalidity(Machine machine, Topology topology) {
+        return errors(machine, topology).map(AdaptedJob::inOneLine);
+    }
+
+    /**
+     * Refuses an invalid job as a cluster of this topology would, but needs none.
+     *
+     * @param machine any that has the topology's version of Nomad
+     * @throws JobFileException with Nomad's words
+     */
+    public void requireValid(Machine machine, Topology topology) {
+        errors(machine, topology).ifPresent(errors -> {
+            JobFileException refusal = new JobFileException(file.name() + ": " + errors);
+            throw withWhatWasMadeUp(new NeededVersion(file.name(), topology).explain(refusal, ""));
+        });
+    }
+
+    private Optional<String> errors(Machine machine, Topology topology) {
+        JobSpec fitted;
+        try {
+            fitted = PlannedJob.fitToVersion(topology, file, spec, warning -> {});
+        } catch (JobFileException e) {
+            return Optional.empty();
+        }
+        boolean isConfigured = topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
+        return JobValidation.errors(machine, fitted, isConfigured);
+    }
+
+    private static String inOneLine(String errors) {
+        return String.join("; ", PlannedJob.eachWarning(errors));
+    }
+
+    /** Nomad's refusal of the job, which may be due to a substitute. */
+    JobFileException withWhatWasMadeUp(JobFileException refusal) {
+        return substitutes.madeUp().isEmpty()
+                ? refusal
+                : new JobFileException(
+                        Story.reason(refusal) + "\nThis is with what Nonet made up: "
+                                + String.join("; ", substitutes.madeUp()),
+                        refusal);
     }
 
     /** The refusal of a job, for these reasons. */

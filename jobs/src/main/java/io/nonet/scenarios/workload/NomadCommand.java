@@ -1,7 +1,5 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.client.Json;
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.topology.config.MachineFile;
@@ -9,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,16 +17,12 @@ final class NomadCommand {
 
     private final JobFile file;
     private final String fileName;
-    private final String folder = newFolder();
+    private final String folder = "/run/nonet-job-" + UUID.randomUUID();
 
     private NomadCommand(JobFile file) {
         this.file = file;
         this.fileName =
                 file.path().map(path -> String.valueOf(path.getFileName())).orElse("job.nomad");
-    }
-
-    private static String newFolder() {
-        return "/run/nonet-job-" + UUID.randomUUID();
     }
 
     /**
@@ -39,19 +32,6 @@ final class NomadCommand {
      */
     static String output(Machine machine, JobFile file) {
         return new NomadCommand(file).run(machine);
-    }
-
-    /** Why a job is invalid; empty if it is not. Without an agent the command checks less than a server, such as no driver's settings. */
-    static Optional<String> validate(Machine machine, JobSpec spec) {
-        String path = newFolder() + ".json";
-        machine.write(List.of(
-                new MachineFile(path, Json.object().set("Job", spec.json()).toString(), 0600)));
-        ExecResult result = machine.exec(
-                TIMEOUT, List.of("sh", "-c", "trap 'rm $0' EXIT; nomad job validate -no-color -json $0", path));
-        return result.succeeded()
-                ? Optional.empty()
-                : Optional.of(String.join(
-                        "; ", PlannedJob.eachWarning(result.stderr().replace("Job validation errors:", ""))));
     }
 
     private String run(Machine machine) {

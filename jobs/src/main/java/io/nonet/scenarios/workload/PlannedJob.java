@@ -148,12 +148,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         try {
             planned = new PlannedJob(spec, planAllocations(cluster, file, spec, volumes));
         } catch (JobFileException e) {
-            throw job.substitutes().madeUp().isEmpty()
-                    ? e
-                    : new JobFileException(
-                            Story.reason(e) + "\nThis is with what Nonet made up: "
-                                    + String.join("; ", job.substitutes().madeUp()),
-                            e);
+            throw job.withWhatWasMadeUp(e);
         }
         if (planned.count() > MAX_PER_PROCESSOR) {
             requireCapacity(file, spec, planned.count(), processors(cluster));

@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -66,6 +67,17 @@ final class VariablePlaceholders {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Whether the start of a line in a job has one of the placeholders, and begins no line of its file. */
+    static boolean mayHaveMade(String start, String hcl) {
+        boolean hasOne = start.toLowerCase(Locale.ROOT).contains(TemplateData.PLACEHOLDER)
+                || start.matches("\\d+")
+                || VALUES.stream().anyMatch(rule -> start.contains(rule.getValue()));
+        return hasOne
+                && !Pattern.compile("(?m)^[ \\t]*" + Pattern.quote(start) + "\\s*(=|$)")
+                        .matcher(hcl)
+                        .find();
     }
 
     /** The file with a default for each of these variables, and without their validations. All else stays on its line. */

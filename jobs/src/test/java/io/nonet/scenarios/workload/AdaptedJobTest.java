@@ -178,6 +178,25 @@ class AdaptedJobTest {
         assertThat(needs.nomadVariables().get("nomad/jobs/shop")).containsOnlyKeys("user", "pass-word");
     }
 
+    @Test
+    void thePlaceholderOfAVariableGetsANameInATemplateForTheEnvironment() {
+        String hcl = "variable \"more\" {}\n${var.more}\nmy placeholder\n";
+        JobSpec spec = TestingJob.job("{'Tasks': [{'Templates': [{'Envvars': true}]}]}")
+                .with(job -> job.withObject("/TaskGroups/0/Tasks/0/Templates/0")
+                        .put("EmbeddedTmpl", "placeholder\nA=placeholder\n 192.0.2.1_PORT=1\nmy placeholder\nwrong"));
+
+        AdaptedJob job = AdaptedJob.of(new JobFile("shop.nomad", hcl).withNeeds(JobNeeds.NONE.withStandIns()), file -> {
+            if (!file.hcl().contains("default")) {
+                throw new JobFileException("Unset variable \"more\"");
+            }
+            return spec;
+        });
+
+        assertThat(job.spec().json().findPath("EmbeddedTmpl").asText())
+                .isEqualTo(
+                        "PLACEHOLDER=placeholder\nA=placeholder\n PLACEHOLDER=192.0.2.1_PORT=1\nmy placeholder\nwrong");
+    }
+
     private static AdaptedJob adapted(JobNeeds needs, String group) {
         return AdaptedJob.of(
                 new JobFile("my.nomad", "").withNeeds(needs), any -> TestingJob.job("{'Name': 'web', " + group + "}"));

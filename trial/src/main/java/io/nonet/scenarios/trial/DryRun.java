@@ -62,7 +62,8 @@ public record DryRun(
         FittedCluster cluster = fit.apply(List.of(job));
         List<String> missing = new ArrayList<>(cluster.unmet());
         missing.addAll(job.missingData());
-        job.invalidity(machine).ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
+        job.invalidity(machine, cluster.topology())
+                .ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {
             missing.add("Nomad would start no allocation; set a count above 0");
         }

@@ -14,6 +14,7 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Replaces the image or program of each task by the script {@code stand-in}, and leaves out what only the real one needs. */
 public final class StandIns {
@@ -52,6 +54,7 @@ public final class StandIns {
 
     private final JobModel job;
     private final JobEditor editor;
+    private final Predicate<String> isMadeUp;
 
     /** The pointers of the tasks that get a stand-in. */
     private final Set<String> replaced = new HashSet<>();
@@ -59,6 +62,16 @@ public final class StandIns {
     private int computedPaths;
 
     public StandIns(JobSpec given) {
+        this(given, text -> false);
+    }
+
+    /**
+     * The same for a job whose variables have placeholders.
+     *
+     * @param isMadeUp whether a text in the job comes from one
+     */
+    public StandIns(JobSpec given, Predicate<String> isMadeUp) {
+        this.isMadeUp = isMadeUp;
         job = JobModel.of(given);
         editor = new JobEditor(given);
         List<List<String>> prepared = job.groups().stream().map(this::prepare).toList();
@@ -142,7 +155,8 @@ public final class StandIns {
 
     private void adapt(TemplateBlock template, Consumer<String> change) {
         if (!template.isInFile()) {
-            editor.setText(template, template.content().get().withFixedPaths(() -> {
+            GoTemplate named = template.content().get().withNamedPlaceholders(isMadeUp);
+            editor.setText(template, named.withFixedPaths(() -> {
                 change.accept("the keys and variables whose paths a template computes");
                 return "nomad/jobs/" + job.id().replaceAll("[^\\w-]", "-") + "/computed-path-" + ++computedPaths;
             }));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,8 +19,16 @@ public final class GoTemplate {
     final Map<String, String> otherFields;
     private final Set<String> environmentNames;
 
-    private GoTemplate(String text, TemplateWalk walk) {
+    private final Optional<EnvironmentLines> lines;
+
+    /** Reads another text with the same settings. */
+    private final Function<String, GoTemplate> reader;
+
+    private GoTemplate(
+            String text, TemplateWalk walk, Optional<EnvironmentLines> lines, Function<String, GoTemplate> reader) {
         this.text = text;
+        this.lines = lines;
+        this.reader = reader;
         this.sites = walk.calls;
         this.otherFields = walk.otherFields;
         this.environmentNames = walk.environmentNames;
@@ -34,8 +43,24 @@ public final class GoTemplate {
      */
     public static GoTemplate read(
             String text, String left, String right, boolean isEnvironment, Map<String, String> environment) {
-        var actions = Lexer.actions(text, left.isEmpty() ? "{{" : left, right.isEmpty() ? "}}" : right);
-        return new GoTemplate(text, new TemplateWalk(text, actions, isEnvironment, environment));
+        Lexer.Lexed lexed = Lexer.read(text, left.isEmpty() ? "{{" : left, right.isEmpty() ? "}}" : right);
+        Optional<EnvironmentLines> lines =
+                isEnvironment ? Optional.of(new EnvironmentLines(text, lexed)) : Optional.empty();
+        TemplateWalk walk = new TemplateWalk(
+                lexed.actions(),
+                action -> lines.filter(some -> some.mayBeginVariable(action)).isPresent(),
+                environment);
+        return new GoTemplate(text, walk, lines, other -> read(other, left, right, isEnvironment, environment));
+    }
+
+    /**
+     * The same, but if it sets the task's variables, each placeholder that would be a line without a name gets one.
+     *
+     * @param isMadeUp whether the start of a line of the text, up to an equals sign, comes from a placeholder in the job file
+     */
+    public GoTemplate withNamedPlaceholders(Predicate<String> isMadeUp) {
+        return lines.map(some -> reader.apply(some.withNamedPlaceholders(isMadeUp)))
+                .orElse(this);
     }
 
     public String text() {

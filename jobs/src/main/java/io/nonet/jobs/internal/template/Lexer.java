@@ -1,6 +1,7 @@
 package io.nonet.jobs.internal.template;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,17 +23,27 @@ final class Lexer {
         this.word = WORD.matcher(text);
     }
 
-    /** The tokens of each action that has some, without comments and trim markers. */
-    static List<List<Token>> actions(String text, String left, String right) {
+    /**
+     * A template's text, taken apart.
+     *
+     * @param actions the tokens of each action that has some, without comments and trim markers
+     * @param inActions the places of all characters that are not printed as they are, with the delimiters
+     */
+    record Lexed(List<List<Token>> actions, BitSet inActions) {}
+
+    static Lexed read(String text, String left, String right) {
         Lexer lexer = new Lexer(text);
         List<List<Token>> actions = new ArrayList<>();
+        BitSet inActions = new BitSet();
         while (lexer.skipPast(left)) {
+            int start = lexer.at - left.length();
             List<Token> tokens = lexer.tokensUntil(right);
             if (lexer.skipPast(right) && !tokens.isEmpty()) {
                 actions.add(tokens);
             }
+            inActions.set(start, lexer.at);
         }
-        return actions;
+        return new Lexed(actions, inActions);
     }
 
     private List<Token> tokensUntil(String right) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,21 +62,15 @@ final class TemplateWalk {
     /** The variables that get a second value somewhere. Only the running template knows which text they have when. */
     private final Set<String> changing = new HashSet<>();
 
-    TemplateWalk(String text, List<List<Token>> actions, boolean isEnvironment, Map<String, String> environment) {
+    /** @param beginsVariable whether what an action prints may have to be a whole line {@code NAME=VALUE} */
+    TemplateWalk(List<List<Token>> actions, Predicate<List<Token>> beginsVariable, Map<String, String> environment) {
         this.environment = environment;
         for (List<Token> tokens : actions) {
             IntStream.range(1, tokens.size())
                     .filter(i -> tokens.get(i).text().equals("="))
                     .forEach(i -> changing.add(tokens.get(i - 1).text()));
         }
-        boolean isInValue = false;
-        int at = 0;
-        for (List<Token> tokens : actions) {
-            for (; at < tokens.get(0).start(); at++) {
-                isInValue = text.charAt(at) == '=' || (isInValue && text.charAt(at) != '\n');
-            }
-            new Action(tokens, isEnvironment && !isInValue).run();
-        }
+        actions.forEach(tokens -> new Action(tokens, beginsVariable.test(tokens)).run());
     }
 
     private static String textOf(Value value) {
@@ -132,7 +127,7 @@ final class TemplateWalk {
                 return "true";
             }
             String plain = beginsVariable && !has(":=", "=", "with", "if", "range")
-                    ? "PLACEHOLDER=1"
+                    ? EnvironmentLines.NAME + "1"
                     : TemplateData.PLACEHOLDER;
             return has("base64Decode", "base64URLDecode")
                     ? Base64.getEncoder().encodeToString(plain.getBytes(UTF_8))

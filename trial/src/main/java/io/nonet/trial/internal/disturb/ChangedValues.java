@@ -73,7 +73,8 @@ final class ChangedValues {
             return String.valueOf(value.equals("false"));
         }
         if (value.matches("(?s)[{\\[].*|.*\n.*")) {
-            return value + "\n";
+            // A line break would end a quoted value in a template with env = true.
+            return value + (value.contains("\n") ? "\n" : " ");
         }
         Matcher last = Pattern.compile(
                         value.matches("\\d+\\p{Alpha}{1,3}") ? "\\d(?=\\D*$)" : "\\p{Alnum}(?=\\P{Alnum}*$)")

@@ -13,7 +13,7 @@ class ChangedValuesTest {
         "8081, \\d{4}",
         "10.0.0.9, [\\d.]{8}",
         "c0ffea, \\p{XDigit}{6}",
-        "'[1]', \\[1]\\s",
+        "'[1]', \\[1][ ]",
         "'', .+"
     })
     void anotherValueKeepsTheForm(String value, String form) {
