@@ -33,7 +33,9 @@ import io.nonet.cli.test.SelftestCommand;
 import io.nonet.cli.test.TortureCommand;
 import io.nonet.cli.trial.TryCommand;
 import io.nonet.cli.use.EnvCommand;
+import io.nonet.cli.use.ForwardCommand;
 import io.nonet.cli.use.HoldTunnelsCommand;
+import io.nonet.cli.use.LoadCommand;
 import io.nonet.cli.use.NodeCommands;
 import io.nonet.cli.use.StatusCommand;
 import io.nonet.cli.use.UiCommand;
@@ -85,6 +87,8 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("exec", NodeCommands.Exec::new);
         COMMANDS.put("logs", NodeCommands.Logs::new);
         COMMANDS.put("cp", CopyCommand::new);
+        COMMANDS.put("forward", ForwardCommand::new);
+        COMMANDS.put("load", LoadCommand::new);
         COMMANDS.put("partition", PartitionCommand::new);
         COMMANDS.put("slow", LinkCommands.Slow::new);
         COMMANDS.put("loss", LinkCommands.Loss::new);

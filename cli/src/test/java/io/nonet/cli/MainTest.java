@@ -46,6 +46,8 @@ class MainTest {
                 "ui",
                 "exec",
                 "logs",
+                "forward",
+                "load",
                 "torture",
                 "upgrade",
                 "scenario",

@@ -6,6 +6,7 @@ import io.nonet.client.HttpApi;
 import io.nonet.client.Member;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -30,6 +31,12 @@ public final class ConsulAgent {
                         "Stats.raft.applied_index")
                 .send()
                 .as(AgentSelf.class);
+    }
+
+    /** The most bytes that the agent takes as the value of a key, its {@code kv_max_value_size}; empty if it does not tell. */
+    public Optional<Long> largestValue() {
+        JsonNode limit = api.get("/v1/agent/self").send().as(JsonNode.class).at("/DebugConfig/KVMaxValueSize");
+        return Optional.of(limit.asLong()).filter(bytes -> bytes > 0);
     }
 
     /** All members that this agent knows, including failed ones. */

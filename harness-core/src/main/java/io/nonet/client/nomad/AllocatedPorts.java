@@ -32,5 +32,6 @@ record AllocatedPorts(Resources allocatedResources) {
         }
     }
 
-    record Port(String label, int value) {}
+    /** @param to the port inside its bridge network or container; not above 0 if that is the same */
+    record Port(String label, int value, @MayBeAbsent int to) {}
 }

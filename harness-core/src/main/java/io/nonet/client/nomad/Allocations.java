@@ -36,6 +36,15 @@ public final class Allocations {
         return Map.copyOf(ports);
     }
 
+    /** The same by the ports that they lead to in its bridge network or its containers. */
+    public Map<Integer, Integer> publishedPorts(String id) {
+        Map<Integer, Integer> ports = new HashMap<>();
+        api.get("/v1/allocation/{allocation}", id).find(AllocatedPorts.class).stream()
+                .flatMap(AllocatedPorts::all)
+                .forEach(port -> ports.put(port.to() > 0 ? port.to() : port.value(), port.value()));
+        return Map.copyOf(ports);
+    }
+
     /** Stops an allocation, which Nomad then reschedules; returns the id of the evaluation. */
     public String stop(String id) {
         return api.post("/v1/allocation/{allocation}/stop", id)

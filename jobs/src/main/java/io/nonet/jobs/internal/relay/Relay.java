@@ -40,6 +40,9 @@ public final class Relay implements Dialer, AutoCloseable {
     public static final String CLOSED = "connection refused or closed";
 
     private static final int FIRST_PORT = 3100;
+
+    /** The first and the number of the ports for {@link #startFor}. Nomad's dynamic ports begin after them. */
+    private static final int OWN_PORTS = 10_000;
     /** The cluster and number of each running relay. Each takes the lowest free one, so it replaces one that an earlier process has left. */
     private static final Set<String> RUNNING = ConcurrentHashMap.newKeySet();
     /** Containers and logins often start with a limit of 1024 open files, which would be 500 connections. */
@@ -68,9 +71,23 @@ public final class Relay implements Dialer, AutoCloseable {
                 .filter(next -> RUNNING.add(cluster.name() + " " + next))
                 .findFirst()
                 .orElseThrow();
-        Relay relay = new Relay(new InetSocketAddress(0), () -> RUNNING.remove(cluster.name() + " " + number));
+        return start(
+                cluster,
+                number == 0 ? "relay" : "relay-" + number,
+                FIRST_PORT + number,
+                () -> RUNNING.remove(cluster.name() + " " + number));
+    }
+
+    /** The same for a port on which this process listens. No other process has that, so none replaces this relay by its own. */
+    public static Relay startFor(Cluster cluster, int hostPort) {
+        return start(cluster, "forward-" + hostPort, OWN_PORTS + hostPort % OWN_PORTS, () -> {});
+    }
+
+    private static Relay start(Cluster cluster, String name, int port, Runnable stop) {
+        Relay relay = new Relay(new InetSocketAddress(0), stop);
+        relay.port = port;
         try {
-            relay.open(cluster, number);
+            relay.open(cluster, name);
             Awaitility.await("an answer of Nonet's relay into the cluster")
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(25))
@@ -83,8 +100,7 @@ public final class Relay implements Dialer, AutoCloseable {
         }
     }
 
-    private void open(Cluster cluster, int number) {
-        port = FIRST_PORT + number;
+    private void open(Cluster cluster, String name) {
         Machine machine = cluster.machine(cluster.topology().nodes().get(0));
         if (machine.loopback(port).isPresent()) {
             runOn(machine);
@@ -92,7 +108,7 @@ public final class Relay implements Dialer, AutoCloseable {
         }
         SideContainer container = SideContainer.start(
                 cluster,
-                number == 0 ? "relay" : "relay-" + number,
+                name,
                 files(),
                 List.of("sh", "-c", MORE_FILES + "exec perl " + SCRIPT + " 0.0.0.0:" + port),
                 port);

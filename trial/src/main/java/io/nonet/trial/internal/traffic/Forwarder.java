@@ -20,7 +20,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A port on the host's loopback address, which passes each connection on to the next instance of a service, or closes it. */
-final class Forwarder implements AutoCloseable {
+public final class Forwarder implements AutoCloseable {
+    /** Says where connections go, and learns what became of them. Called by many threads. */
+    public interface Choice {
+        /** The instances to try for a new connection, until one takes it. */
+        List<Target> inOrder();
+
+        default void connected(Target target) {}
+
+        default void failed(Target target, IOException why) {}
+    }
+
     /** For programs that close their side as soon as they have sent their request. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
@@ -29,22 +39,37 @@ final class Forwarder implements AutoCloseable {
 
     private final ServerSocket server;
     private final Dialer dialer;
-    private final Supplier<Optional<Target>> nextTarget;
+    private final Choice choice;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
+    /** Starts one on any free port, which tries one instance for each connection. */
     Forwarder(Dialer dialer, Supplier<Optional<Target>> nextTarget) {
+        this(0, dialer, () -> nextTarget.get().stream().toList());
+        start();
+    }
+
+    /**
+     * Takes a port. Connections wait until the {@link #start}.
+     *
+     * @param port 0 for any free one
+     * @throws UncheckedIOException if it is taken, with the system's words
+     */
+    public Forwarder(int port, Dialer dialer, Choice choice) {
         this.dialer = dialer;
-        this.nextTarget = nextTarget;
+        this.choice = choice;
         try {
-            this.server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
+            this.server = new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot listen on the loopback address", e);
+            throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    public void start() {
         threads.execute(this::accept);
     }
 
-    InetSocketAddress address() {
+    public InetSocketAddress address() {
         return new InetSocketAddress(server.getInetAddress(), server.getLocalPort());
     }
 
@@ -61,20 +86,40 @@ final class Forwarder implements AutoCloseable {
     }
 
     private void forward(Socket client) {
-        Socket service = dialer.socket(LINGER);
-        open.add(service);
-        try (client;
-                service) {
-            Optional<Target> target = nextTarget.get();
-            if (target.isPresent()) {
-                service.connect(target.get().socketAddress());
-                threads.execute(() -> copy(client, service));
-                copy(service, client);
+        try (client) {
+            client.setTcpNoDelay(true);
+            for (Target target : choice.inOrder()) {
+                if (forward(client, target)) {
+                    return;
+                }
             }
         } catch (IOException | RejectedExecutionException e) {
             // The client sees a closed connection.
         } finally {
-            open.removeAll(List.of(client, service));
+            open.remove(client);
+        }
+    }
+
+    /** Returns false if the instance did not take the connection. It has got none of the client's bytes then. */
+    private boolean forward(Socket client, Target target) throws IOException {
+        Socket service = dialer.socket(LINGER);
+        open.add(service);
+        try (service) {
+            try {
+                service.connect(target.socketAddress());
+            } catch (IOException e) {
+                if (server.isClosed()) {
+                    throw e;
+                }
+                choice.failed(target, e);
+                return false;
+            }
+            choice.connected(target);
+            threads.execute(() -> copy(client, service));
+            copy(service, client);
+            return true;
+        } finally {
+            open.remove(service);
         }
     }
 

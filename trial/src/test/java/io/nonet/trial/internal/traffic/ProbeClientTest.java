@@ -138,6 +138,25 @@ class ProbeClientTest {
     }
 
     @Test
+    void aForwarderPassesAConnectionOnIfAnInstanceRefusesIt() throws IOException {
+        server.enqueue(new MockResponse.Builder().body("fine").build());
+        server.start(InetAddress.getLoopbackAddress(), 0);
+        List<Target> targets = List.of(
+                target(LocalRelay.freePort()).orElseThrow(),
+                target(server.getPort()).orElseThrow());
+        try (Forwarder forwarder = new Forwarder(0, relay, () -> targets);
+                Socket client = new Socket()) {
+            client.connect(forwarder.address());
+            client.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(UTF_8));
+            client.shutdownOutput();
+            forwarder.start();
+
+            assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+                    .endsWith("fine");
+        }
+    }
+
+    @Test
     void aPoolOfIdleConnectionsDoesNotHoldUpRequests() throws IOException {
         server.enqueue(new MockResponse.Builder().build());
         server.start(InetAddress.getLoopbackAddress(), 0);

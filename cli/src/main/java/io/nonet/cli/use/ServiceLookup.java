@@ -1,0 +1,237 @@
+package io.nonet.cli.use;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.consul.Consistency;
+import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.nomad.NodeStub;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.client.nomad.Services;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.traffic.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds services and their instances, at whichever server answers. Unlike a trial it knows neither the jobs' files nor the faults. Not
+ * thread-safe.
+ */
+final class ServiceLookup {
+    /** A server that is frozen or cut off must not hold up the question to the next. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private static final String ALL_NAMESPACES = "*";
+
+    /**
+     * A service by its name and where it is listed.
+     *
+     * @param namespace Nomad's; empty for a service in Consul
+     */
+    record Service(String name, Optional<String> namespace) {
+        Agent provider() {
+            return namespace.isPresent() ? Agent.NOMAD : Agent.CONSUL;
+        }
+
+        @Override
+        public String toString() {
+            return name + " ("
+                    + provider().title()
+                    + namespace
+                            .filter(one -> !one.equals("default"))
+                            .map(one -> ", namespace " + one)
+                            .orElse("")
+                    + ")";
+        }
+    }
+
+    /**
+     * What the servers say of a service.
+     *
+     * @param healthy the instances that can get connections, in the order of their nodes
+     * @param unhealthy how many fail a check
+     * @param unreachable the addresses of the healthy instances that have no port on a node
+     */
+    record Instances(List<Target> healthy, int unhealthy, List<String> unreachable) {
+        static final Instances NONE = new Instances(List.of(), 0, List.of());
+    }
+
+    private record Registered(String allocation, String node, String address, int port, boolean isHealthy) {}
+
+    private final FollowedCluster cluster;
+
+    /** The server that has answered last. */
+    private final Map<Agent, NodeSpec> answering = new EnumMap<>(Agent.class);
+
+    /** By allocation. They count on while its client does not answer. */
+    private final Map<String, Boolean> checkResults = new ConcurrentHashMap<>();
+
+    /** By allocation. */
+    private final Map<String, Map<Integer, Integer>> publishedPorts = new ConcurrentHashMap<>();
+
+    ServiceLookup(FollowedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Those that one of the systems lists; empty if none of its servers answers. Needs no leader. */
+    Optional<List<Service>> listedIn(Agent agent) {
+        return ask(
+                agent,
+                server -> agent == Agent.CONSUL
+                        ? consul(server).with(Consistency.STALE).catalog().services().keySet().stream()
+                                .map(name -> new Service(name, Optional.empty()))
+                                .toList()
+                        : nomad(server, ALL_NAMESPACES).stale().services().names().entrySet().stream()
+                                .flatMap(names -> names.getValue().stream()
+                                        .map(name -> new Service(name, Optional.of(names.getKey()))))
+                                .toList());
+    }
+
+    /** Those of the jobs that are not stopped, which may have no instance yet. */
+    List<Service> declared() {
+        return ask(Agent.NOMAD, server -> nomad(server, ALL_NAMESPACES).stale().jobs().list().stream()
+                        .filter(job -> !job.stop() && job.parentId().isEmpty())
+                        .flatMap(job -> nomad(server, job.namespace()).stale().jobs().spec(job.id()).stream())
+                        .flatMap(spec -> JobModel.of(spec).allServices().stream()
+                                .filter(block -> !block.hasVariableInName())
+                                .map(block -> new Service(
+                                        block.name(),
+                                        Optional.of(spec.namespace()).filter(any -> block.isInNomad()))))
+                        .toList())
+                .orElse(List.of());
+    }
+
+    /**
+     * The instances of a service; empty if no server answers.
+     *
+     * @param mayBeStale whether a server without a leader may answer
+     */
+    Optional<Instances> instances(Service service, boolean mayBeStale) {
+        return ask(service.provider(), server -> service.namespace()
+                        .map(namespace -> nomad(server, namespace))
+                        .map(nomad -> inNomad(mayBeStale ? nomad.stale() : nomad, service.name()))
+                        .orElseGet(() -> inConsul(
+                                mayBeStale ? consul(server).with(Consistency.STALE) : consul(server), service.name())))
+                .map(this::sorted);
+    }
+
+    private static List<Registered> inConsul(ConsulClient consul, String name) {
+        return consul.health().service(name).stream()
+                .map(one -> new Registered(
+                        ServiceBlock.allocationId(one.service().id()).orElse(""),
+                        one.node().name(),
+                        one.effectiveAddress(),
+                        one.service().port(),
+                        one.isPassing()))
+                .toList();
+    }
+
+    private List<Registered> inNomad(NomadClient nomad, String name) {
+        List<Services.Instance> listed = nomad.services().instances(name);
+        Map<String, String> nodes =
+                nomad.nodes().list().stream().collect(Collectors.toMap(NodeStub::id, NodeStub::name));
+        return Parallel.map(
+                listed,
+                one -> new Registered(
+                        one.allocId(),
+                        nodes.getOrDefault(one.nodeId(), one.nodeId()),
+                        one.address(),
+                        one.port(),
+                        passes(nomad, one.allocId(), name)));
+    }
+
+    /** Nomad lists an instance whatever its checks say, and only its client knows those. */
+    private boolean passes(NomadClient nomad, String allocation, String service) {
+        try {
+            checkResults.put(
+                    allocation,
+                    nomad.withCallTimeout(TIMEOUT.dividedBy(2)).allocations().checks(allocation).stream()
+                            .filter(result -> result.service().equals(service))
+                            .allMatch(result -> result.status().equals("success")));
+        } catch (ClientException e) {
+            // Tasks go on without their agent.
+        }
+        return checkResults.getOrDefault(allocation, true);
+    }
+
+    private Instances sorted(List<Registered> all) {
+        Set<String> allocations = all.stream().map(Registered::allocation).collect(Collectors.toSet());
+        checkResults.keySet().retainAll(allocations);
+        publishedPorts.keySet().retainAll(allocations);
+        List<Target> healthy = new ArrayList<>();
+        List<String> unreachable = new ArrayList<>();
+        all.stream().filter(Registered::isHealthy).forEach(one -> onItsNode(one)
+                .ifPresentOrElse(healthy::add, () -> unreachable.add(one.address() + ":" + one.port())));
+        healthy.sort(Comparator.comparing(Target::toString));
+        unreachable.sort(Comparator.naturalOrder());
+        return new Instances(healthy, all.size() - healthy.size() - unreachable.size(), unreachable);
+    }
+
+    /**
+     * A job may register any address, such as that of a real server, and Nonet sends nothing there. The address of a bridge or a container
+     * is known only on its node, so the port that the node publishes for it takes its place.
+     */
+    private Optional<Target> onItsNode(Registered instance) {
+        List<Machine> machines = cluster.now().machines();
+        if (machines.stream().anyMatch(machine -> machine.address().equals(instance.address()))) {
+            return Optional.of(new Target(instance.node(), instance.address(), instance.port()))
+                    .filter(target -> target.port() > 0);
+        }
+        if (instance.allocation().isEmpty()) {
+            return Optional.empty();
+        }
+        if (!publishedPorts.containsKey(instance.allocation())) {
+            ask(Agent.NOMAD, server -> nomad(server, ALL_NAMESPACES)
+                            .allocations()
+                            .publishedPorts(instance.allocation()))
+                    .ifPresent(ports -> publishedPorts.put(instance.allocation(), ports));
+        }
+        return Optional.ofNullable(publishedPorts
+                        .getOrDefault(instance.allocation(), Map.of())
+                        .get(instance.port()))
+                .flatMap(port -> machines.stream()
+                        .filter(machine -> machine.node().name().equals(instance.node()))
+                        .map(machine -> new Target(instance.node(), machine.address(), port))
+                        .findFirst());
+    }
+
+    private <T> Optional<T> ask(Agent agent, Function<NodeSpec, T> question) {
+        List<NodeSpec> all = cluster.now().topology().nodes(agent.servers());
+        Set<NodeSpec> servers = new LinkedHashSet<>();
+        Optional.ofNullable(answering.get(agent)).filter(all::contains).ifPresent(servers::add);
+        servers.addAll(all);
+        for (NodeSpec server : servers) {
+            try {
+                T answer = question.apply(server);
+                answering.put(agent, server);
+                return Optional.of(answer);
+            } catch (ClientException | MachineException | EnvironmentUnusableException e) {
+                answering.remove(agent);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private ConsulClient consul(NodeSpec server) {
+        return cluster.now().consul(server).withCallTimeout(TIMEOUT);
+    }
+
+    private NomadClient nomad(NodeSpec server, String namespace) {
+        return cluster.now().nomad(server).withCallTimeout(TIMEOUT).inNamespace(namespace);
+    }
+}
