@@ -45,7 +45,7 @@ public final class HostImages implements AutoCloseable {
      */
     public record Image(String id, String architecture, long bytes, boolean isPulled) {}
 
-    private HostImages(DockerHttpClient engine, Optional<String> architecture) {
+    HostImages(DockerHttpClient engine, Optional<String> architecture) {
         this.engine = engine;
         this.architecture = architecture;
     }

@@ -27,8 +27,9 @@ public enum PullError {
 
     /** @param image its name says nothing, whichever words it has */
     public static PullError of(String image, String message) {
+        String repository = ImageName.parse(image).map(ImageName::repository).orElse(image);
         String rest = message.replaceAll("\"[^\"]*\"|https?://\\S+", " ")
-                .replaceAll("(?<![\\w.-])" + Pattern.quote(image) + "(?![\\w.-])", " ");
+                .replaceAll("(?<![\\w.-])" + Pattern.quote(repository) + "(:\\w[\\w.-]*)?(?![\\w.-])", " ");
         return Stream.of(values())
                 .filter(kind -> Pattern.compile(kind.words, Pattern.CASE_INSENSITIVE)
                         .matcher(rest)

@@ -49,15 +49,25 @@ class KeptClientsTest {
         assertThat(KeptClients.canKeep(server(2), A)).isTrue();
     }
 
+    @Test
+    void keepsNoneToAServerThatHangsUpAfterAnAnswer() {
+        assertThat(KeptClients.canKeep(server(2, 1), A)).isFalse();
+    }
+
     private KeptClients.Connector server(int mostConnections) {
+        return server(mostConnections, Integer.MAX_VALUE);
+    }
+
+    private KeptClients.Connector server(int mostConnections, int mostAnswers) {
         return new KeptClients.Connector() {
             @Override
             public KeptClients.Connection connect(Target target) {
                 boolean isServed = connections.incrementAndGet() <= mostConnections;
+                AtomicInteger answers = new AtomicInteger();
                 return new KeptClients.Connection() {
                     @Override
                     public boolean ask() throws IOException {
-                        if (!isServed || !up.contains(target)) {
+                        if (!isServed || !up.contains(target) || answers.incrementAndGet() > mostAnswers) {
                             throw new IOException();
                         }
                         askedOfA.addAndGet(target.equals(A) ? 1 : 0);

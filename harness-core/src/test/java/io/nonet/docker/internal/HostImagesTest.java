@@ -1,0 +1,92 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.dockerjava.transport.DockerHttpClient;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class HostImagesTest {
+    private static final List<RegistryLogin> LOGINS = List.of(RegistryLogin.of("old", "a"), RegistryLogin.of("new", "b"));
+    private static final String PULLED = """
+            {"status": "Pulling fs layer", "id": "a"}
+            {"status": "Pulling fs layer", "id": "b"}
+            {"status": "Downloading", "id": "a", "progressDetail": {"current": 1000000, "total": 5000000}}
+            {"status": "Downloading", "id": "b", "progressDetail": {"current": 2000000, "total": 9000000}}
+            {"status": "Download complete", "id": "a"}
+            {"status": "Pull complete", "id": "a"}
+            """;
+
+    private final List<String> logins = new ArrayList<>();
+    private final List<String> progress = new ArrayList<>();
+
+    @Test
+    void triesTheNextLoginIfOneIsRefused() {
+        assertThat(pull(login -> login.contains("new") ? PULLED : error("unauthorized")))
+                .isEmpty();
+
+        assertThat(logins).hasSize(2);
+        assertThat(progress).last().asString().contains("7 MB", "1 of 2");
+    }
+
+    @Test
+    void pullsAPublicImageDespiteLoginsThatHaveExpired() {
+        assertThat(pull(login -> login.equals("{}") ? PULLED : error("unauthorized")))
+                .isEmpty();
+    }
+
+    @Test
+    void doesNotAskAgainAfterARateLimitInTheMiddleOfAPull() {
+        assertThat(pull(login -> PULLED + error("toomanyrequests"))).contains("toomanyrequests");
+
+        assertThat(logins).hasSize(1);
+    }
+
+    private static String error(String message) {
+        return "{\"errorDetail\": {\"message\": \"" + message + "\"}}";
+    }
+
+    private Optional<String> pull(UnaryOperator<String> answerToLogin) {
+        DockerHttpClient engine = new DockerHttpClient() {
+            @Override
+            public Response execute(Request request) {
+                String login = new String(Base64.getUrlDecoder().decode(request.headers().get("X-Registry-Auth")), UTF_8);
+                logins.add(login);
+                return new Answer(answerToLogin.apply(login));
+            }
+
+            @Override
+            public void close() {}
+        };
+        return new HostImages(engine, Optional.empty())
+                .pull(ImageName.parse("shop").orElseThrow(), LOGINS, progress::add);
+    }
+
+    private record Answer(String text) implements DockerHttpClient.Response {
+        @Override
+        public int getStatusCode() {
+            return 200;
+        }
+
+        @Override
+        public Map<String, List<String>> getHeaders() {
+            return Map.of();
+        }
+
+        @Override
+        public InputStream getBody() {
+            return new ByteArrayInputStream(text.getBytes(UTF_8));
+        }
+
+        @Override
+        public void close() {}
+    }
+}
