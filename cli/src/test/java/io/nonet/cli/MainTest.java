@@ -46,6 +46,7 @@ class MainTest {
                 "ui",
                 "exec",
                 "logs",
+                "image",
                 "forward",
                 "load",
                 "torture",
