@@ -65,7 +65,7 @@ public final class VersionFacts {
     public static final VersionFact LOGS_IN_TO_CONSUL = change(
             NOMAD,
             ">= 1.7",
-            "logs in to Consul with the identity consul_default, or a service's, which fails without ACLs",
+            "logs in to Consul with the identity consul_default, or a service's, which fails without an auth method in Consul",
             "v1.7.0:client/allocrunner/consul_hook.go",
             "leaves these identities out of a job, and warns");
     public static final VersionFact DISCONNECT_BLOCK = change(
@@ -159,7 +159,25 @@ public final class VersionFacts {
             ">= 1.10, < 2.0.4",
             "gives a sidecar no Consul token without a workload identity",
             "v1.10.0:client/allocrunner/taskrunner/envoy_bootstrap_hook.go",
-            "with ACLs and Connect, lets requests without a token write services on clients");
+            "with ACLs and Connect, lets Consul's anonymous token and the clients' default token write services");
+    public static final VersionFact FAILED_LOGIN_KILLS = change(
+            NOMAD,
+            ">= 1.10",
+            "kills a task whose login to Vault fails, also while Vault is sealed or down",
+            "v1.10.0:client/allocrunner/taskrunner/vault_hook.go",
+            "`try` names that as the cause");
+    public static final VersionFact CLIENTS_HAVE_IDENTITIES = change(
+            NOMAD,
+            ">= 1.11",
+            "gives each client a signed identity, and refuses its heartbeats once the servers have lost that key",
+            "v1.11.0:client/client.go",
+            "lets the clients renew them after a restore");
+    public static final VersionFact WATCHES_NOOP_TEMPLATES = change(
+            NOMAD,
+            ">= 2.0.3",
+            "kills a task whose template has used up its retries, even if all its templates have change_mode noop",
+            "v2.0.3:client/allocrunner/taskrunner/template/template.go",
+            "`try` does not let such a task pass an outage that was too short for that");
     public static final VersionFact TEMPLATES_MAY_USE_TOKEN = change(
             NOMAD,
             ">= 2.0.4",
@@ -257,6 +275,12 @@ public final class VersionFacts {
             SKIPS_SYSBATCH_EVALUATION,
             NOMAD_PRE_VOTE,
             REFUSES_OLD_CLIENTS,
+            change(
+                    NOMAD,
+                    ">= 1.9",
+                    "keeps its keys in its snapshots, and has no key files on a new cluster",
+                    "v1.9.0:nomad/leader.go",
+                    "warns of a missing keystore only for a snapshot without its keys"),
             refused(NOMAD, "1.9.2", "can lose all server state when it starts", "v1.9.3:CHANGELOG.md"),
             refused(
                     NOMAD,
@@ -272,10 +296,12 @@ public final class VersionFacts {
             IGNORES_OLD_DISCONNECT,
             TEMPLATES_SEND_NO_TOKEN,
             VAULT_NEEDS_IDENTITIES,
+            FAILED_LOGIN_KILLS,
             SIDECARS_GET_NO_TOKEN,
             DYNAMIC_HOST_VOLUMES,
             DROPS_DRAINED_BATCH_WORK,
             SYSTEM_DEPLOYMENTS,
+            CLIENTS_HAVE_IDENTITIES,
             change(
                     NOMAD,
                     ">= 1.11",
@@ -285,6 +311,7 @@ public final class VersionFacts {
             STOPS_ONE_GROUP,
             SYSTEM_DEPLOYMENTS_HANG,
             SKIPS_EVALUATIONS,
+            WATCHES_NOOP_TEMPLATES,
             TEMPLATES_MAY_USE_TOKEN,
             GUARDS_HOST_NAMESPACES,
             change(

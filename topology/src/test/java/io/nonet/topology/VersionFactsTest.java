@@ -40,6 +40,10 @@ class VersionFactsTest {
             SKIPS_EVALUATIONS         | 1.11.2              | 1.11.1 1.11.3 1.11.20
             HOST_NETWORK_HIDES_DEFAULT | 1.4.3 1.5.6 1.6.1  | 1.4.13 1.5.9 1.6.2
             TEMPLATES_SEND_NO_TOKEN   | 1.10.0 2.0.3        | 1.9.7 2.0.4
+            SIDECARS_GET_NO_TOKEN     | 1.10.0 2.0.3        | 1.9.7 2.0.4
+            FAILED_LOGIN_KILLS        | 1.10.0 2.0.5        | 1.9.7
+            CLIENTS_HAVE_IDENTITIES   | 1.11.0 2.0.5        | 1.10.5
+            WATCHES_NOOP_TEMPLATES    | 2.0.3               | 2.0.2
             TEMPLATES_MAY_USE_TOKEN   | 2.0.4               | 2.0.3
             GUARDS_HOST_NAMESPACES    | 2.0.4               | 2.0.3
             """)
