@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import io.nonet.cluster.AgentSystem.Self;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.VersionFacts;
 import io.nonet.topology.config.MachineFiles;
 import java.time.Duration;
 import java.util.List;
@@ -28,5 +29,11 @@ record AgentUpgrade(Cluster cluster, NodeSpec node, Agent agent, String version,
                 agent, version, path -> machine.run(COMMAND_LIMIT, "cannot read " + path, List.of("cat", path))));
         // Before the restart: from now on the agent starts with the new version, even if this process is killed.
         restart.upgrade(() -> cluster.recordUpgrade(node, agent, version));
+        if (cluster.topology().acl()
+                && cluster.topology().connect()
+                && VersionFacts.SIDECARS_GET_NO_TOKEN.holdsIn(cluster.topology())) {
+            new Procedure(cluster)
+                    .retry("let sidecars work without a token", new ConsulControl(cluster)::createMissingTokens);
+        }
     }
 }

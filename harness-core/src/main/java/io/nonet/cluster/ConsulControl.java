@@ -19,7 +19,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Consul in a running cluster. */
@@ -93,30 +92,43 @@ record ConsulControl(Cluster cluster) implements AgentControl {
     }
 
     void createMissingTokens() {
-        Map<String, String> rules = Components.consulTokens(cluster.topology());
-        Parallel.forEach(missingTokens(), name -> cluster.consul()
-                .acl()
-                .createToken(TokenNames.inConsul(name), requireNonNull(rules.get(name)), cluster.token(name)));
+        Parallel.forEach(missingTokens(), this::createToken);
     }
 
     /** A snapshot of another of Nonet's clusters has tokens with the same names, and other secrets. */
     void createUnknownTokens() {
-        Components.consulTokens(cluster.topology()).forEach((name, rules) -> {
-            try {
-                cluster.consul().withToken(cluster.token(name)).acl().self();
-            } catch (ApiException unknown) {
-                cluster.consul().acl().createToken(TokenNames.inConsul(name), rules, cluster.token(name));
+        for (String name : Components.consulTokens(cluster.topology()).keySet()) {
+            if (!name.equals(TokenNames.ANONYMOUS)) {
+                try {
+                    cluster.consul().withToken(cluster.token(name)).acl().self();
+                } catch (ApiException unknown) {
+                    createToken(name);
+                }
             }
-        });
+        }
     }
 
+    private void createToken(String name) {
+        ConsulAcl acl = cluster.consul().acl();
+        String rules =
+                requireNonNull(Components.consulTokens(cluster.topology()).get(name));
+        if (name.equals(TokenNames.ANONYMOUS)) {
+            acl.allowAnonymous(TokenNames.inConsul(name), rules);
+        } else {
+            acl.createToken(TokenNames.inConsul(name), rules, cluster.token(name));
+        }
+    }
+
+    /** The anonymous token always exists, and counts as missing without its policy. */
     private List<String> missingTokens() {
         if (!cluster.topology().acl()) {
             return List.of();
         }
-        Collection<String> existing = cluster.consul().acl().tokens().values();
+        ConsulAcl acl = cluster.consul().acl();
+        Collection<String> existing = acl.tokens().values();
         return Components.consulTokens(cluster.topology()).keySet().stream()
-                .filter(name -> !existing.contains(TokenNames.inConsul(name)))
+                .filter(name -> !(name.equals(TokenNames.ANONYMOUS) ? acl.anonymousPolicies() : existing)
+                        .contains(TokenNames.inConsul(name)))
                 .toList();
     }
 
@@ -138,8 +150,11 @@ record ConsulControl(Cluster cluster) implements AgentControl {
 
     private List<String> tokenProblems() {
         return missingTokens().stream()
-                .map(name -> "Consul's token " + TokenNames.inConsul(name) + " was deleted. Run nonet heal --name "
-                        + cluster.name() + ".")
+                .map(name -> name.equals(TokenNames.ANONYMOUS)
+                        ? "Consul's anonymous token lacks the policy " + TokenNames.inConsul(name)
+                                + ", which sidecars need"
+                        : "Consul's token " + TokenNames.inConsul(name) + " was deleted")
+                .map(problem -> problem + ". Run nonet heal --name " + cluster.name() + ".")
                 .toList();
     }
 

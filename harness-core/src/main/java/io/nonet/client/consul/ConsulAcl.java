@@ -1,5 +1,6 @@
 package io.nonet.client.consul;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.AclToken;
 import io.nonet.client.ApiException;
 import io.nonet.client.HttpApi;
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
 
 /** Consul's ACL policies and tokens. Each token made here has one policy, of the same name. */
 public final class ConsulAcl {
+    private static final String ANONYMOUS = "/v1/acl/token/00000000-0000-0000-0000-000000000002";
+
     private final HttpApi api;
 
     ConsulAcl(HttpApi api) {
@@ -30,6 +33,27 @@ public final class ConsulAcl {
 
     /** The same with a given secret, which is a UUID that no other token has. */
     public AclToken createToken(String name, String rules, String secret) {
+        putPolicy(name, rules);
+        return api.put("/v1/acl/token")
+                .json(Map.of("Description", name, "SecretID", secret, "Policies", List.of(Map.of("Name", name))))
+                .send()
+                .as(AclToken.class);
+    }
+
+    /** Gives the anonymous token one more policy; replaces the rules of an existing one. */
+    public void allowAnonymous(String name, String rules) {
+        putPolicy(name, rules);
+        ObjectNode token = api.get(ANONYMOUS).send().as(ObjectNode.class);
+        token.withArrayProperty("Policies").addObject().put("Name", name);
+        api.put(ANONYMOUS).json(token).send();
+    }
+
+    /** The names of the anonymous token's policies. */
+    public List<String> anonymousPolicies() {
+        return api.get(ANONYMOUS).send().as(ObjectNode.class).path("Policies").findValuesAsText("Name");
+    }
+
+    private void putPolicy(String name, String rules) {
         Map<String, String> policy = Map.of("Name", name, "Rules", rules);
         try {
             api.put("/v1/acl/policy").json(policy).send();
@@ -43,10 +67,6 @@ public final class ConsulAcl {
                     .asText();
             api.put("/v1/acl/policy/{policy}", id).json(policy).send();
         }
-        return api.put("/v1/acl/token")
-                .json(Map.of("Description", name, "SecretID", secret, "Policies", List.of(Map.of("Name", name))))
-                .send()
-                .as(AclToken.class);
     }
 
     /** The description of each token, by its accessor ID. */

@@ -43,7 +43,11 @@ final class Connect implements Component {
             tokens.put(TokenNames.of(Agent.NOMAD, node), List.of("acl = \"write\"", "mesh = \"write\""));
         }
         if (node.is(Role.NOMAD_CLIENT) && VersionFacts.SIDECARS_GET_NO_TOKEN.holdsOn(topology, node)) {
-            tokens.put(TokenNames.DNS, List.of(ConsulComponent.rule("service_prefix", "", "write")));
+            List<String> services = List.of(ConsulComponent.rule("service_prefix", "", "write"));
+            // Envoy's stream takes no notice of the agent's default token (hashicorp/nomad#11073). Native tasks use
+            // HTTP, which does.
+            tokens.put(TokenNames.ANONYMOUS, services);
+            tokens.put(TokenNames.DNS, services);
         }
         return tokens;
     }

@@ -11,6 +11,9 @@ public final class TokenNames {
     /** Of Consul: answers the DNS queries of tasks. */
     static final String DNS = "dns";
 
+    /** Of Consul: the token that it has from the start, and whose secret is no secret. */
+    public static final String ANONYMOUS = "anonymous";
+
     /** Of Vault: the operator's root token. */
     public static final String VAULT_OPERATOR = "operator-vault";
 
@@ -34,13 +37,14 @@ public final class TokenNames {
         return "nonet-" + name;
     }
 
-    /** All tokens of a cluster; none without ACLs and Vault. */
+    /** All tokens of a cluster that have a secret; none without ACLs and Vault. */
     public static List<String> all(Topology topology) {
         List<String> names = new ArrayList<>();
         if (topology.acl()) {
             topology.agents().forEach(agent -> names.add(operator(agent)));
         }
         names.addAll(Components.consulTokens(topology).keySet());
+        names.remove(ANONYMOUS);
         if (topology.vault()) {
             names.addAll(List.of(VAULT_OPERATOR, NOMAD_IN_VAULT));
         }

@@ -9,7 +9,9 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
+import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
+import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.pki.ClusterSecrets;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,6 +20,8 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VaultAndConnectTest {
     private static final Topology BOTH =
@@ -64,6 +68,18 @@ class VaultAndConnectTest {
         assertThat(old.get(NodeFiles.CONSUL)).doesNotContain("8503");
         assertThat(MachineFiles.upgrade(Agent.CONSUL, "1.14.3", old::get).get(1).content())
                 .contains("8503");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.9.7, false", "1.10.0, true", "2.0.3, true", "2.0.4, false"})
+    void sidecarsWithoutATokenGetTheirRightsFromTheAnonymousOne(String nomad, boolean hasNone) {
+        Topology topology = BOTH.toBuilder().acl(true).build().withVersion(Agent.NOMAD, nomad);
+
+        assertThat(Components.consulTokens(topology).containsKey(TokenNames.ANONYMOUS))
+                .isEqualTo(hasNone);
+        assertThat(Components.consulTokens(topology.toBuilder().connect(false).build()))
+                .doesNotContainKey(TokenNames.ANONYMOUS);
+        assertThat(TokenNames.all(topology)).as("those with a stored secret").doesNotContain(TokenNames.ANONYMOUS);
     }
 
     private static Map<String, String> files(Topology topology, String node) {
