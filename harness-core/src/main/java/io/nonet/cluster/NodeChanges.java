@@ -236,6 +236,9 @@ public final class NodeChanges {
                     .forEach(system::restart);
         }
         awaitAgents(nodes);
+        if (cluster.topology().vault() && nodes.containsAll(cluster.topology().nomadServers())) {
+            cluster.vault().followNomad();
+        }
     }
 
     private void depart(NodeSpec node, Address address, Data data) {

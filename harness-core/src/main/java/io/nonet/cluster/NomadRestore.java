@@ -168,11 +168,16 @@ final class NomadRestore {
                 nomad.restart(node);
             }
         }
-        if (Collections.disjoint(snapshot.mentioned(), keyIds) && !keyIds.isEmpty()) {
+        if (snapshot.needsKeystore() && Collections.disjoint(snapshot.mentioned(), keyIds)) {
             procedure.warn(
                     "The servers have none of the keys of Nomad's snapshot. So they cannot read its variables, and may place no"
                             + " allocation. Restore it again with a copy of " + KEYSTORE
                             + " of one of its servers, or give the variables up: nomad operator root keyring rotate.");
+            return;
+        }
+        IdentityRenewal.run(cluster);
+        if (cluster.topology().vault()) {
+            cluster.vault().followNomad();
         }
     }
 

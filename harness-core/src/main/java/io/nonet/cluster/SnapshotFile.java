@@ -35,14 +35,21 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  *
  * @param version the newest of the agents that the state knows: Consul's servers, or Nomad's clients. The format itself names none
  * @param mentioned those of the ids that were looked for and occur in it
+ * @param needsKeystore whether it names keys of Nomad without having them, as from Nomad 1.4 to 1.8
  */
-record SnapshotFile(Path path, Agent agent, Optional<VersionNumber> version, Set<String> mentioned) {
+record SnapshotFile(
+        Path path, Agent agent, Optional<VersionNumber> version, Set<String> mentioned, boolean needsKeystore) {
     private static final int CHUNK = 1 << 20;
     /** Longer than anything that is looked for. */
     private static final int OVERLAP = 1024;
 
     /** Consul's state begins with a map that has this one key. */
     private static final String OF_CONSUL = "\u0081\u00a9LastIndex";
+
+    /** The field of a root key, with its only value. */
+    private static final String NAMES_KEY = "\u00a9Algorithm\u00aaaes256-gcm";
+    /** A field of {@code WrappedKey} in {@code nomad/structs/keyring.go} of Nomad 1.9.0. */
+    private static final String HAS_KEY = "\u00b8WrappedDataEncryptionKey";
 
     private static final String VERSION = "[\u00a0-\u00bf]v?(\\d{1,3}\\.\\d{1,3}\\.\\d{1,3})";
     private static final Pattern OF_NOMAD_CLIENT = Pattern.compile("\u00adnomad\\.version" + VERSION);
@@ -84,7 +91,11 @@ record SnapshotFile(Path path, Agent agent, Optional<VersionNumber> version, Set
             }
         }
         return new SnapshotFile(
-                path, search.agent, search.versions.stream().max(Comparator.naturalOrder()), search.mentioned);
+                path,
+                search.agent,
+                search.versions.stream().max(Comparator.naturalOrder()),
+                search.mentioned,
+                search.namesKey && !search.hasKey);
     }
 
     private static InputStream unzipped(Path path, InputStream file) throws IOException {
@@ -110,6 +121,8 @@ record SnapshotFile(Path path, Agent agent, Optional<VersionNumber> version, Set
         private final Set<String> mentioned = new HashSet<>();
         private final Set<VersionNumber> versions = new HashSet<>();
         private Agent agent = Agent.NOMAD;
+        private boolean namesKey;
+        private boolean hasKey;
 
         Search(Set<String> ids) {
             this.ids = ids;
@@ -126,6 +139,8 @@ record SnapshotFile(Path path, Agent agent, Optional<VersionNumber> version, Set
                     agent = Agent.CONSUL;
                 }
                 ids.stream().filter(text::contains).forEach(mentioned::add);
+                namesKey |= text.contains(NAMES_KEY);
+                hasKey |= text.contains(HAS_KEY);
                 Matcher version = (agent == Agent.CONSUL ? OF_CONSUL_SERVER : OF_NOMAD_CLIENT).matcher(text);
                 while (isState && version.find()) {
                     String around = text.substring(

@@ -7,6 +7,7 @@ import io.nonet.client.Json;
 import io.nonet.client.MutualTls;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
+import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -114,6 +114,7 @@ public final class Vault {
                 "auth/token/create",
                 Map.of("id", token(), "policies", List.of("root"), "no_parent", true, "display_name", "operator"));
         first.write("auth/token/revoke-self", Map.of());
+        new VaultReset(client()).noteStart();
     }
 
     /** Lets Nomad get tokens for its tasks. With workload identities it needs Nomad's leader. Safe to repeat. */
@@ -144,9 +145,30 @@ public final class Vault {
         }
     }
 
+    /** Tells Vault the keys that Nomad signs with after its state was replaced. Only warns if that fails, since the rest is done. */
+    void followNomad() {
+        if (!VaultAccess.usesIdentities(cluster.topology())) {
+            return;
+        }
+        Procedure procedure = new Procedure(cluster);
+        procedure
+                .step(
+                        "tell Vault the keys that Nomad signs with",
+                        () -> procedure.lastProblem(
+                                machine().hostSpeed().stretch(TO_OPEN),
+                                () -> {
+                                    admitNomad();
+                                    return Optional.empty();
+                                },
+                                () -> false))
+                .ifPresent(problem -> procedure.warn("Vault does not know the keys that Nomad now signs with, so tasks"
+                        + " cannot log in: " + problem + ". Run nonet heal --name " + cluster.name() + "."));
+    }
+
     private boolean admitsNomad() {
         if (VaultAccess.usesIdentities(cluster.topology())) {
-            return new WorkloadIdentities(client()).areTrusted();
+            return new WorkloadIdentities(client())
+                    .trusts(cluster.nomad().agent().signingKeys());
         }
         try {
             return anonymous
@@ -169,7 +191,10 @@ public final class Vault {
             return List.of(node.name() + ": expected Vault to be active, found " + status + remedy);
         }
         if (!admitsNomad()) {
-            return List.of("Vault does not admit Nomad" + remedy);
+            return List.of((VaultAccess.usesIdentities(cluster.topology())
+                            ? "Vault does not know all keys that Nomad signs with, as after a rotation of its keyring"
+                            : "Vault does not admit Nomad")
+                    + remedy);
         }
         return cluster.nomad().nodes().current().stream()
                 .flatMap(client -> cluster.nomad().nodes().read(client.id()).stream())
@@ -178,26 +203,13 @@ public final class Vault {
                 .toList();
     }
 
-    /** Starts and unseals it, and removes all engines, policies and auth methods but its own and Nonet's. */
+    /** Starts and unseals it, and removes all engines, policies and auth methods but those that it had at its start and Nonet's. */
     public void reset() {
         if (!is(State.ACTIVE)) {
             machine().services().revive(List.of(Service.VAULT));
             unseal();
         }
-        VaultClient vault = client();
-        vault.mounts().forEach((path, engine) -> {
-            if (!Set.of("sys", "identity", "cubbyhole").contains(path)) {
-                // The database that issued a lease may be gone with its job.
-                vault.write("sys/leases/revoke-force/" + path, Map.of());
-                vault.delete("sys/mounts/" + path);
-            }
-        });
-        vault.authMethods().keySet().stream()
-                .filter(path -> !path.equals("token"))
-                .forEach(path -> vault.delete("sys/auth/" + path));
-        vault.list("sys/policies/acl").stream()
-                .filter(name -> !Set.of("root", "default", SERVER_POLICY).contains(name))
-                .forEach(name -> vault.delete("sys/policies/acl/" + name));
+        new VaultReset(client()).run(SERVER_POLICY);
         admitNomad();
     }
 }

@@ -53,6 +53,20 @@ class SnapshotFileTest {
     }
 
     @Test
+    void needsAKeystoreOnlyIfItNamesKeysWithoutHavingThem() throws Exception {
+        String key = "\u00a9Algorithm\u00aaaes256-gcm\u00a5KeyID";
+
+        assertThat(read(archive(key)).needsKeystore()).isTrue();
+        assertThat(read(archive(key + "\u00abWrappedKeys\u00c0")).needsKeystore())
+                .as("a newer Nomad that has not moved its keys yet")
+                .isTrue();
+        assertThat(read(archive(key + "\u00abWrappedKeys\u0091\u0085\u00b8WrappedDataEncryptionKey"))
+                        .needsKeystore())
+                .isFalse();
+        assertThat(read(archive("a job that says aes256-gcm")).needsKeystore()).isFalse();
+    }
+
+    @Test
     void refusesAFileThatIsCutOffAnywhere() throws Exception {
         byte[] whole = archive(CONSUL + "some state");
         for (int length = 0; length < whole.length; length++) {

@@ -62,6 +62,16 @@ public final class NomadAgent {
         return api.get("/.well-known/jwks.json").send().field("keys");
     }
 
+    /** The id of the identity that a client shows its servers; needs Nomad 1.11 or later. */
+    public String identityId() {
+        return api.get("/v1/client/identity").send().field("Claims").path("jti").asText();
+    }
+
+    /** Makes a client ask for a new identity with its next heartbeat; needs Nomad 1.11 or later. */
+    public void renewIdentity() {
+        api.post("/v1/client/identity/renew").json(Map.of()).send();
+    }
+
     /** The configuration that the agent runs with, without its secrets. */
     public JsonNode configuration() {
         return api.get("/v1/agent/self").send().field("config");

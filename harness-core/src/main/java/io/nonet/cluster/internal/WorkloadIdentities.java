@@ -9,41 +9,55 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Vault's auth method for the identities that Nomad signs for its tasks. */
 public record WorkloadIdentities(VaultClient vault) {
     private static final String METHOD = "auth/" + VaultAccess.AUTH_METHOD;
+    /** What precedes the 32 bytes of such a public key in DER: RFC 8410, section 10.1. */
+    private static final String ED25519 = "302a300506032b6570032100";
 
     /**
      * Makes Vault accept these keys. It cannot fetch them itself, since Nomad asks for a client certificate.
      *
-     * @param keys JSON Web Keys; Nomad signs with those of type RSA
+     * @param keys JSON Web Keys; those that Nomad made before 1.7 are of type OKP, the others of type RSA
      */
     public void trust(JsonNode keys) {
         if (!vault.authMethods().containsKey(VaultAccess.AUTH_METHOD)) {
             vault.write("sys/" + METHOD, Map.of("type", "jwt"));
         }
-        List<String> pems = keys.valueStream()
-                .filter(key -> key.path("kty").asText().equals("RSA"))
-                .map(WorkloadIdentities::pem)
-                .toList();
         vault.write(
                 METHOD + "/config",
                 Map.of(
                         "jwt_validation_pubkeys",
-                        pems,
+                        pems(keys),
                         "jwt_supported_algs",
-                        List.of("RS256"),
+                        List.of("RS256", "EdDSA"),
                         "default_role",
                         VaultAccess.USUAL_ROLE));
         addToRole(VaultAccess.USUAL_ROLE, List.of(VaultAccess.USUAL_ROLE), List.of());
     }
 
-    public boolean areTrusted() {
-        return vault.read(METHOD + "/config").isPresent();
+    /** Whether Vault accepts all of these keys. */
+    public boolean trusts(JsonNode keys) {
+        return vault.read(METHOD + "/config")
+                .filter(config -> config.path("jwt_validation_pubkeys")
+                        .valueStream()
+                        .map(pem -> pem.asText().strip())
+                        .collect(Collectors.toSet())
+                        .containsAll(pems(keys)))
+                .isPresent();
+    }
+
+    /** The name by which a policy's templates refer to the auth method. Each Vault draws its own. */
+    public Optional<String> accessor() {
+        return Optional.ofNullable(vault.authMethods().get(VaultAccess.AUTH_METHOD))
+                .map(method -> method.path("accessor").asText());
     }
 
     /** Gives a role more policies, and lets identities for more audiences take it. Creates it if it is missing. */
@@ -83,19 +97,29 @@ public record WorkloadIdentities(VaultClient vault) {
                 .toList();
     }
 
-    private static String pem(JsonNode key) {
+    private static List<String> pems(JsonNode keys) {
+        return keys.valueStream()
+                .filter(key -> key.path("kty").asText().matches("RSA|OKP"))
+                .map(key -> "-----BEGIN PUBLIC KEY-----\n"
+                        + Base64.getMimeEncoder().encodeToString(encoded(key)) + "\n-----END PUBLIC KEY-----")
+                .toList();
+    }
+
+    private static byte[] encoded(JsonNode key) {
+        if (key.path("kty").asText().equals("OKP")) {
+            return HexFormat.of().parseHex(ED25519 + HexFormat.of().formatHex(bytes(key, "x")));
+        }
         try {
-            byte[] encoded = KeyFactory.getInstance("RSA")
-                    .generatePublic(new RSAPublicKeySpec(number(key, "n"), number(key, "e")))
+            return KeyFactory.getInstance("RSA")
+                    .generatePublic(new RSAPublicKeySpec(
+                            new BigInteger(1, bytes(key, "n")), new BigInteger(1, bytes(key, "e"))))
                     .getEncoded();
-            return "-----BEGIN PUBLIC KEY-----\n" + Base64.getMimeEncoder().encodeToString(encoded)
-                    + "\n-----END PUBLIC KEY-----\n";
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("Expected an RSA key as Nomad's signing key " + key.path("kid"), e);
         }
     }
 
-    private static BigInteger number(JsonNode key, String field) {
-        return new BigInteger(1, Base64.getUrlDecoder().decode(key.path(field).asText()));
+    private static byte[] bytes(JsonNode key, String field) {
+        return Base64.getUrlDecoder().decode(key.path(field).asText());
     }
 }

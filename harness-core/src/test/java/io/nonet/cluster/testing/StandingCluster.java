@@ -41,9 +41,14 @@ public final class StandingCluster {
 
     /** The same, with a clock for the timeline. */
     public static Cluster of(Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
+        return of(TOPOLOGY, folder, machines, nanos);
+    }
+
+    /** The same, with other settings or versions for the nine nodes. */
+    public static Cluster of(Topology topology, Path folder, Function<NodeSpec, Machine> machines, LongSupplier nanos) {
         ClusterDirectory.of(folder, TOPOLOGY.name()).write(new Access(SECRETS.caCertificatePem(), SECRETS.operator()));
         return new ClusterLauncher(
-                        new Found(machines),
+                        new Found(topology, machines),
                         Clock.systemUTC(),
                         true,
                         folder,
@@ -58,14 +63,14 @@ public final class StandingCluster {
     }
 
     /** Finds only this cluster. */
-    private record Found(Function<NodeSpec, Machine> machines) implements PartialProvisioner {
+    private record Found(Topology topology, Function<NodeSpec, Machine> machines) implements PartialProvisioner {
         @Override
         public Optional<ProvisionedCluster> find(String cluster) {
             return Optional.of(new ProvisionedCluster(
                     cluster,
-                    Optional.of(TOPOLOGY),
+                    Optional.of(topology),
                     Optional.empty(),
-                    TOPOLOGY.nodes().stream().map(machines).toList(),
+                    topology.nodes().stream().map(machines).toList(),
                     true));
         }
     }
