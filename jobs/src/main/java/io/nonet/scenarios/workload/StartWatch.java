@@ -8,6 +8,7 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.vault.Engines;
+import io.nonet.jobs.internal.vault.VaultLogin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -176,7 +177,9 @@ public final class StartWatch {
     }
 
     private static boolean isCause(Event event) {
-        return CAUSES.contains(event.type()) || event.displayMessage().startsWith("Template failed");
+        return CAUSES.contains(event.type())
+                || event.displayMessage().startsWith("Template failed")
+                || VaultLogin.hasFailed(event);
     }
 
     /** The tasks that should run, but have ended or cannot start. */

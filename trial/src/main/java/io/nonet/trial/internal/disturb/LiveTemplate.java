@@ -7,6 +7,8 @@ import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Agent;
+import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.Group;
@@ -57,9 +59,16 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
                         && event.displayMessage().contains(words));
     }
 
-    /** Nomad does not watch the templates of a task if none of them has to tell it of a change. */
     boolean isWatched() {
-        return owner.templates().stream().anyMatch(TemplateBlock::tellsItsTask);
+        return isWatched(
+                owner,
+                job.running.cluster().topology().versions(client().node()).of(Agent.NOMAD));
+    }
+
+    /** Older versions of Nomad do not watch the templates of a task if none of them has to tell it of a change. */
+    static boolean isWatched(TaskBlock owner, String nomad) {
+        return VersionFacts.WATCHES_NOOP_TEMPLATES.holdsFor(nomad)
+                || owner.templates().stream().anyMatch(TemplateBlock::tellsItsTask);
     }
 
     /** When its file was written. */

@@ -4,6 +4,7 @@ import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Findings;
@@ -43,10 +44,7 @@ final class SealedVault {
                 Optional<Allocation> waiting = withoutToken(job, old);
                 stage.notes.found(
                         job,
-                        waiting.map(
-                                        one -> Findings.note(
-                                                "no-token",
-                                                "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed; --hold seals it for longer."))
+                        waiting.map(one -> Findings.note("no-token", consequence(job.running.allocations(), old)))
                                 .orElseGet(() -> Findings.note(
                                         Findings.NOT_SHOWN,
                                         "The seal was not shown to matter: no new instance of job " + job.id()
@@ -54,6 +52,20 @@ final class SealedVault {
                 waiting.ifPresent(one -> stage.notes.tookEffect(Phrases.name(one) + " got no token"));
             }
         });
+    }
+
+    /** What became of the new instances, by their events: see {@link io.nonet.topology.VersionFacts#FAILED_LOGIN_KILLS}. */
+    static String consequence(List<Allocation> allocations, Set<String> old) {
+        boolean wereKilled = allocations.stream()
+                .filter(one -> !old.contains(one.id()))
+                .flatMap(one -> one.taskStates().values().stream())
+                .flatMap(state -> state.events().stream())
+                .anyMatch(VaultLogin::hasFailed);
+        return (wereKilled
+                        ? "Nomad kills new instances whose login to the sealed Vault fails. What was down meanwhile stays so after it is"
+                                + " unsealed, until the block reschedule replaces it; system jobs have none"
+                        : "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed")
+                + ". --hold seals it for longer.";
     }
 
     /** A new allocation with a task that has got as far as its token, and has not started. */

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.verdict;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.round.Findings;
@@ -123,7 +124,14 @@ public final class Causes {
         Optional<String> taken = Stream.concat(Stream.of(event.displayMessage()), lines.stream())
                 .filter(line -> PORT_TAKEN.matcher(line).find())
                 .findFirst();
-        if (taken.isPresent()) {
+        if (VaultLogin.hasFailed(event)) {
+            findings.add(
+                    Findings.cause(
+                            "vault-login",
+                            "Nomad killed " + one.subject() + ", since it got no token from Vault: "
+                                    + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
+                                    + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
+        } else if (taken.isPresent()) {
             findings.add(Findings.cause(
                     "port-taken",
                     "A port of " + one.subject() + " was taken: " + Phrases.shortened(taken.get(), LONGEST_OUTPUT)

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
@@ -119,6 +120,7 @@ public final class TaskEvents {
         return events.stream()
                 .filter(one -> CANNOT_START.contains(one.event().type())
                         || one.event().displayMessage().startsWith("Template failed")
+                        || VaultLogin.hasFailed(one.event())
                         || (one.isExit() && !one.wasAsked() && !isDone(one)))
                 .findFirst();
     }

@@ -31,6 +31,9 @@ class CausesTest {
             Driver Failure=port is already allocated                                    | | port-taken
             Signaling=Template re-rendered;Terminated=Signal: 1                         | | task-ended
             Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
+            Killing=Vault: failed to derive vault token: Vault is sealed                | | vault-login
+            Killing=Vault: server failed to derive vault token: no such policy          | | vault-login
+            Killing=Vault: failed to renew vault token: bad token;Terminated=0          | | vault-login
             Signaling=SIGKILL;Terminated=Signal: 9               | | ''
             Killing=Sent interrupt;Terminated=Exit Code: 1                              | | ''
             """)
@@ -55,6 +58,19 @@ class CausesTest {
         assertThat(new Causes(GROUP, new TaskEvents(GROUP, now, now), List.of()).findings)
                 .as("it happened before the disturbance")
                 .isEmpty();
+    }
+
+    @Test
+    void quotesVaultsOwnReasonForAFailedLogin() {
+        Allocation killed = allocation(
+                "Killing=Vault: failed to derive vault token: " + "failed to log in: ".repeat(12)
+                        + "Error making API request.\n\nURL: PUT https://10.1.1.1:8200/v1/auth/jwt-nomad/login\nCode: 503. Errors:\n\n* Vault is sealed");
+
+        assertThat(new Causes(GROUP, new TaskEvents(GROUP, List.of(), List.of(killed)), List.of()).findings)
+                .singleElement()
+                .asString()
+                .contains("Vault is sealed")
+                .doesNotContain("\n");
     }
 
     private static Allocation allocation(String events) {
