@@ -8,6 +8,8 @@ import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,11 +35,14 @@ final class IgnoredSettings {
 
     final Set<String> warnings = new LinkedHashSet<>();
 
+    /** Of Nomad's servers. */
     private final String version;
 
-    /** @param version of Nomad's servers */
-    IgnoredSettings(JobSpec given, String version) {
-        this.version = version;
+    private final boolean hasAcls;
+
+    IgnoredSettings(JobSpec given, Topology topology) {
+        this.version = Placement.scheduler(topology);
+        this.hasAcls = topology.acl();
         JobModel job = JobModel.of(given);
         JobEditor editor = new JobEditor(given);
         for (GroupBlock group : job.groups()) {
@@ -113,8 +118,11 @@ final class IgnoredSettings {
 
     private void leavesOutIdentity(String which) {
         warnings.add("Nonet leaves out the identity " + which
-                + ": Nomad would log in to Consul with it, and this Consul has no ACLs."
-                + " The task gets no token, and needs none.");
+                + ": Nomad would log in to Consul with it, and "
+                + (hasAcls
+                        ? "Nonet sets up no auth method there. Services, templates and sidecars work without it; a task that"
+                                + " calls Consul itself needs a token from you."
+                        : "this Consul has no ACLs. The task gets no token, and needs none."));
     }
 
     private void ignores(String setting, GroupBlock group, String remedy) {

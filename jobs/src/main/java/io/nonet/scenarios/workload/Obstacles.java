@@ -81,7 +81,7 @@ final class Obstacles {
     }
 
     static List<String> ofMissing(List<String> inVault) {
-        return inVault.stream().map(thing -> "a template needs " + thing).toList();
+        return inVault.stream().map(thing -> "a task needs " + thing).toList();
     }
 
     static String ofUnset(List<String> variables) {
@@ -150,8 +150,10 @@ final class Obstacles {
                             name + "dynamic host volumes; remove sticky from volume " + volume.name()));
             for (TaskBlock task : group.tasks()) {
                 String taskName = "task " + task.name() + ": ";
-                if (!Set.of("nomad").containsAll(task.secretProviders())) {
-                    add.accept(task.origin(), taskName + "secrets of another provider than nomad; remove secret");
+                if (!Set.of("nomad", "vault").containsAll(task.secretProviders())) {
+                    add.accept(
+                            task.origin(),
+                            taskName + "secrets of another provider than nomad and vault; remove secret");
                 }
                 if (task.isCsiPlugin()) {
                     add.accept(task.origin(), taskName + "CSI plugins; remove csi_plugin");

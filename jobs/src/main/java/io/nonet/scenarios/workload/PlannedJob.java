@@ -180,9 +180,13 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (file.isJobInJson()) {
             needed.dropped(spec).ifPresent(warnings);
         }
-        IgnoredSettings ignored = new IgnoredSettings(spec, Placement.scheduler(topology));
+        IgnoredSettings ignored = new IgnoredSettings(spec, topology);
         ignored.warnings.forEach(warning -> warnings.accept(file.name() + ": " + warning));
-        return VaultPolicies.fit(topology, ignored.spec, warning -> warnings.accept(file.name() + ": " + warning));
+        return VaultPolicies.fit(
+                topology,
+                ignored.spec,
+                file.needs().vault().policies(),
+                warning -> warnings.accept(file.name() + ": " + warning));
     }
 
     /** Refuses a container in a namespace of its host, unless the clients allow that or the user's configuration may do so. */

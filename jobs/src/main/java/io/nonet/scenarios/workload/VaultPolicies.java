@@ -16,14 +16,17 @@ import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
+import io.nonet.jobs.internal.vault.TemplatedPolicy;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.internal.VaultAccess;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,12 +41,48 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
     /** The first line of a policy to which other jobs may add. */
     private static final String MADE = "# Made by Nonet.";
 
-    /** The job with blocks {@code vault} that this cluster's Nomad gets tokens for. */
-    static JobSpec fit(Topology topology, JobSpec spec, Consumer<String> warnings) {
+    /** Stands for an auth method that Vault lacks, so that it skips those paths. */
+    private static final String NO_ACCESSOR = "auth_jwt_none";
+
+    /** A policy of the user's with the values of one task in place of its templates. */
+    private record Filled(String original, String text) {
+        String name() {
+            return "nonet-" + original + "-" + Integer.toHexString(text.hashCode());
+        }
+    }
+
+    /**
+     * The job with blocks {@code vault} that this cluster's Nomad gets tokens for.
+     *
+     * @param texts of the policies that the user gave
+     */
+    static JobSpec fit(Topology topology, JobSpec spec, Map<String, String> texts, Consumer<String> warnings) {
         JobEditor editor = new JobEditor(spec);
-        JobModel.of(spec).tasks().forEach(task -> task.vault()
-                .ifPresent(block -> fit(topology, editor, task, block, warnings)));
+        JobModel.of(spec).tasks().forEach(task -> task.vault().ifPresent(block -> {
+            fit(topology, editor, task, block, warnings);
+            if (!VaultAccess.usesIdentities(topology)) {
+                for (Filled policy : filled(texts, spec, task, block)) {
+                    warnings.accept("the policy " + policy.original() + " depends on a workload identity. On Nomad "
+                            + Placement.scheduler(topology) + " each task gets a copy with its own names filled in.");
+                    if (!block.policies().contains(policy.name())) {
+                        editor.at(block.origin()).withArrayProperty("Policies").add(policy.name());
+                    }
+                }
+            }
+        }));
         return editor.spec();
+    }
+
+    private static List<Filled> filled(Map<String, String> texts, JobSpec spec, TaskBlock task, VaultBlock block) {
+        List<Filled> found = new ArrayList<>();
+        new TreeMap<>(texts).forEach((given, text) -> {
+            String name = given.toLowerCase(Locale.ROOT);
+            String own = new TemplatedPolicy(text).forTask(spec.namespace(), spec.id(), task.name());
+            if (policies(block).contains(name) && !own.equals(text)) {
+                found.add(new Filled(name, own));
+            }
+        });
+        return found;
     }
 
     private static void fit(
@@ -88,17 +127,30 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
 
     /** Returns what the user's own policies deny to a template. */
     List<String> provide(JobSpec spec) {
-        texts.forEach(vault()::putPolicy);
+        WorkloadIdentities identities = new WorkloadIdentities(vault());
+        // Nomad's keyring may have been rotated since the last job.
+        if (VaultAccess.usesIdentities(cluster.topology())
+                && !identities.trusts(cluster.nomad().agent().signingKeys())) {
+            cluster.vault().admitNomad();
+        }
+        String accessor = identities.accessor().orElse(NO_ACCESSOR);
+        texts.forEach((name, text) -> vault().putPolicy(name, new TemplatedPolicy(text).withAccessor(accessor)));
         List<String> denied = new ArrayList<>();
-        JobModel.of(spec).tasks().forEach(task -> task.vault().ifPresent(block -> denied.addAll(provide(task, block))));
+        JobModel.of(spec).tasks().forEach(task -> task.vault()
+                .ifPresent(block -> denied.addAll(provide(spec, task, block))));
         return denied;
     }
 
-    private List<String> provide(TaskBlock task, VaultBlock block) {
+    private List<String> provide(JobSpec spec, TaskBlock task, VaultBlock block) {
+        List<Filled> filled = filled(texts, spec, task, block);
+        filled.forEach(policy ->
+                vault().putPolicy(policy.name(), new TemplatedPolicy(policy.text()).withAccessor(NO_ACCESSOR)));
         List<SecretRead> reads = task.secretReads();
         // Nomad says what is wrong with the others.
         List<String> names = policies(block).stream()
                 .filter(name -> !name.equals("root") && Engines.isPath("policies/" + name))
+                .filter(name ->
+                        filled.stream().noneMatch(policy -> policy.name().equals(name)))
                 .toList();
         List<String> rules = rules(task, reads);
         for (String name : names) {
@@ -118,9 +170,11 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
                     .toList();
             new WorkloadIdentities(vault()).addToRole(role(block), names, audiences);
         }
+        List<String> effective = new ArrayList<>(names);
+        filled.forEach(policy -> Collections.replaceAll(effective, policy.original(), policy.name()));
         return names.isEmpty()
                 ? List.of()
-                : denied(names, reads).stream()
+                : denied(effective, reads).stream()
                         .map(path -> "task " + task.name() + " reads " + path + ", which its policies deny: "
                                 + String.join(", ", names))
                         .toList();
@@ -161,7 +215,7 @@ record VaultPolicies(Cluster cluster, Engines engines, Map<String, String> texts
                 .orElse(read.path);
     }
 
-    /** Asks Vault with a token of these policies. A policy with a template depends on who asks, so there only the task can tell. */
+    /** Asks Vault with a token of these policies. A policy that still has a template depends on who asks, so there only the task can tell. */
     private List<String> denied(List<String> names, List<SecretRead> reads) {
         if (names.stream()
                 .anyMatch(name -> !name.equals("default")

@@ -166,11 +166,25 @@ class JobOnVersionsTest {
     }
 
     @Test
+    void doesNotDenyTheAclsThatAClusterHas() {
+        JobSpec spec = group("'Tasks':[{'Identities':[{'Name':'consul_default'}]}]");
+
+        PlannedJob.fitToVersion(on("1.7.0").toBuilder().acl(true).build(), FILE, spec, warnings::add);
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("needs a token")
+                .doesNotContain("no ACLs");
+    }
+
+    @Test
     void refusesWhatOnlyNewerVersionsHaveAndNonetLacks() {
         JobSpec spec = group("'Volumes':{'a':{'Name':'a','Sticky':true}},'Tasks':[{'Secrets':[{'Provider':'aws'}]}]");
 
         assertThat(String.join(" ", Obstacles.unsupported(JobModel.of(spec)))).contains("sticky", "secret");
-        assertThat(Obstacles.unsupported(JobModel.of(group("'Tasks':[{'Secrets':[{'Provider':'nomad'}]}]"))))
+        assertThat(Obstacles.unsupported(
+                        JobModel.of(group("'Tasks':[{'Secrets':[{'Provider':'nomad'},{'Provider':'vault'}]}]"))))
                 .isEmpty();
     }
 

@@ -75,6 +75,7 @@ class VaultNeedsTest {
         JobSpec fitted = VaultPolicies.fit(
                 Topology.nineNodes().withVersion(Agent.NOMAD, nomad),
                 TestingJob.job("{'Tasks': [{'Vault': " + block + "}]}"),
+                Map.of(),
                 notes::add);
 
         assertThat(fitted.json().findPath("Vault").at(field).asText()).startsWith(value);

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
@@ -12,9 +14,12 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.ApiException;
 import io.nonet.client.Json;
+import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.jobs.internal.values.Texts;
+import io.nonet.jobs.internal.vault.TemplatedPolicy;
 import io.nonet.junit.NonetTest;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.JobTried;
@@ -32,9 +37,11 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Jobs on a cluster with a real Vault. */
@@ -163,18 +170,50 @@ class VaultIT {
         assertThat(cluster.vault().client().read("cubbyhole/kept")).isPresent();
     }
 
+    /** An engine and a policy stand for those that Vault 2.0 starts with. */
+    @Test
+    void aResetKeepsWhatVaultHadAtItsStart(Cluster cluster) {
+        VaultClient vault = cluster.vault().client();
+        JsonNode start = vault.read("cubbyhole/nonet/at-start").orElseThrow();
+        try {
+            vault.write("sys/mounts/built-in", Map.of("type", "kv"));
+            vault.putPolicy("built-in", "# Nothing.");
+            new VaultReset(vault).noteStart();
+            vault.write("sys/mounts/later", Map.of("type", "kv"));
+            vault.putPolicy("later", "# Nothing.");
+
+            cluster.vault().reset();
+
+            assertThat(vault.mounts()).containsKey("built-in").doesNotContainKey("later");
+            assertThat(vault.list("sys/policies/acl")).contains("built-in").doesNotContain("later");
+        } finally {
+            vault.write("cubbyhole/nonet/at-start", start);
+        }
+    }
+
+    @Test
+    void aPolicyForWorkloadIdentitiesHoldsWithoutThem(Cluster cluster) {
+        String rules = """
+                path "kv/data/shop/db" { capabilities = ["read"] }
+                path "old/{{identity.entity.aliases.auth_jwt_1a2b3c4d.metadata.%s}}" { capabilities = ["read"] }""";
+
+        assertThatThrownBy(() ->
+                        PlannedJob.plan(cluster, secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_task")))))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("old/secretive");
+        RunningJob job =
+                RunningJob.run(cluster, secretive(SECRETS.withPolicy("shop", rules.formatted("nomad_job_id"))));
+
+        Polling.await("healthy instances", Polling.READY_AGAIN)
+                .untilAsserted(() -> assertThat(job.healthy()).hasSize(2));
+    }
+
     /** Only Vault's side: this test signs in place of a Nomad that has workload identities. */
     @Test
     void takesAnIdentityThatATrustedKeyHasSigned(Cluster cluster) throws Exception {
         KeyPair trusted = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        RSAPublicKey key = (RSAPublicKey) trusted.getPublic();
         WorkloadIdentities identities = new WorkloadIdentities(cluster.vault().client());
-        identities.trust(Json.object()
-                .arrayNode()
-                .add(Json.object()
-                        .put("kty", "RSA")
-                        .put("n", encode(key.getModulus().toByteArray()))
-                        .put("e", encode(key.getPublicExponent().toByteArray()))));
+        identities.trust(keys(trusted));
         identities.addToRole("shop", List.of("one"), List.of());
         identities.addToRole("shop", List.of("two"), List.of("other"));
 
@@ -185,7 +224,66 @@ class VaultIT {
                 .isInstanceOf(ApiException.class);
     }
 
-    private static List<String> logIn(Cluster cluster, KeyPair keys, String role) throws GeneralSecurityException {
+    /** The key of a snapshot from before Nomad 1.7 has another type. */
+    @Test
+    void noticesAndTakesOtherSigningKeys(Cluster cluster) throws Exception {
+        KeyPair first = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        KeyPair second = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        WorkloadIdentities identities = new WorkloadIdentities(cluster.vault().client());
+        identities.trust(keys(first));
+
+        assertThat(identities.trusts(keys(first))).isTrue();
+        assertThat(identities.trusts(keys(first, second))).isFalse();
+        identities.trust(keys(first, second));
+        assertThat(identities.trusts(keys(first, second))).isTrue();
+        assertThat(logIn(cluster, second, "")).contains("nomad-workloads");
+    }
+
+    @Test
+    void aPolicyOfAnotherVaultHoldsWithThisOnesAccessor(Cluster cluster) throws Exception {
+        KeyPair trusted = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        VaultClient vault = cluster.vault().client();
+        WorkloadIdentities identities = new WorkloadIdentities(vault);
+        identities.trust(keys(trusted));
+        TemplatedPolicy policy = new TemplatedPolicy("""
+                path "kv/{{identity.entity.aliases.auth_jwt_1a2b3c4d.metadata.nomad_job_id}}" { capabilities = ["read"] }""");
+        Supplier<String> rights = () -> vault.write(
+                        "sys/capabilities",
+                        Map.of("token", auth(cluster, trusted, "").path("client_token"), "path", "kv/shop"))
+                .at("/data/capabilities/0")
+                .asText();
+
+        vault.putPolicy("nomad-workloads", policy.text());
+        assertThat(rights.get()).isEqualTo("deny");
+        vault.putPolicy(
+                "nomad-workloads", policy.withAccessor(identities.accessor().orElseThrow()));
+        assertThat(rights.get()).isEqualTo("read");
+    }
+
+    /** The public keys as Nomad lists them. */
+    private static JsonNode keys(KeyPair... pairs) {
+        ArrayNode keys = Json.object().arrayNode();
+        for (KeyPair pair : pairs) {
+            byte[] der = pair.getPublic().getEncoded();
+            if (pair.getPublic() instanceof RSAPublicKey key) {
+                keys.addObject()
+                        .put("kty", "RSA")
+                        .put("n", encode(key.getModulus().toByteArray()))
+                        .put("e", encode(key.getPublicExponent().toByteArray()));
+            } else {
+                keys.addObject()
+                        .put("kty", "OKP")
+                        .put("x", encode(Arrays.copyOfRange(der, der.length - 32, der.length)));
+            }
+        }
+        return keys;
+    }
+
+    private static List<String> logIn(Cluster cluster, KeyPair keys, String role) {
+        return Texts.in(auth(cluster, keys, role).path("policies")).toList();
+    }
+
+    private static JsonNode auth(Cluster cluster, KeyPair keys, String role) {
         String claims = Json.object()
                 .put("aud", "vault.io")
                 .put("iat", cluster.timeline().instant().getEpochSecond())
@@ -193,18 +291,21 @@ class VaultIT {
                 .put("nomad_job_id", "shop")
                 .put("nomad_task", "web")
                 .toString();
-        String text = encode("{\"alg\":\"RS256\"}".getBytes(UTF_8)) + "." + encode(claims.getBytes(UTF_8));
-        Signature signature = Signature.getInstance("SHA256withRSA");
-        signature.initSign(keys.getPrivate());
-        signature.update(text.getBytes(UTF_8));
-        return Texts.in(cluster.vault()
-                        .client()
-                        .withToken("")
-                        .write(
-                                "auth/jwt-nomad/login",
-                                Map.of("role", role, "jwt", text + "." + encode(signature.sign())))
-                        .at("/auth/policies"))
-                .toList();
+        boolean isRsa = keys.getPublic() instanceof RSAPublicKey;
+        String header = Json.object().put("alg", isRsa ? "RS256" : "EdDSA").toString();
+        String text = encode(header.getBytes(UTF_8)) + "." + encode(claims.getBytes(UTF_8));
+        try {
+            Signature signature = Signature.getInstance(isRsa ? "SHA256withRSA" : "Ed25519");
+            signature.initSign(keys.getPrivate());
+            signature.update(text.getBytes(UTF_8));
+            return cluster.vault()
+                    .client()
+                    .withToken("")
+                    .write("auth/jwt-nomad/login", Map.of("role", role, "jwt", text + "." + encode(signature.sign())))
+                    .path("auth");
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static String encode(byte[] bytes) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A task of a group.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param publishedPorts the labels in its driver's settings
  * @param identities those that have a name
  * @param secretProviders those of its blocks {@code secret}
+ * @param secretsInVault what these blocks ask Vault for
  */
 public record TaskBlock(
         Origin origin,
@@ -42,6 +44,7 @@ public record TaskBlock(
         List<Artifact> artifacts,
         List<Identity> identities,
         List<String> secretProviders,
+        Hidden<List<SecretRead>> secretsInVault,
         String killSignal,
         boolean hasUser,
         boolean isCsiPlugin) {
@@ -95,10 +98,11 @@ public record TaskBlock(
         return isMain() || isSidecar;
     }
 
-    /** What its templates ask Vault for. */
+    /** What its templates and its blocks {@code secret} ask Vault for. */
     public List<SecretRead> secretReads() {
-        return templates.stream()
-                .flatMap(template -> template.secrets().get().stream())
+        return Stream.concat(
+                        templates.stream().flatMap(template -> template.secrets().get().stream()),
+                        secretsInVault.get().stream())
                 .toList();
     }
 }

@@ -1,12 +1,14 @@
 package io.nonet.jobs.internal.model;
 
 import io.nonet.jobs.internal.template.GoTemplate;
+import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a task, with its templates. */
@@ -53,9 +55,25 @@ final class TaskReader {
                 task.blocks("Secrets").stream()
                         .map(secret -> secret.text("Provider"))
                         .toList(),
+                Hidden.of(task.blocks("Secrets").stream()
+                        .filter(secret -> secret.text("Provider").equals("vault"))
+                        .map(secret -> secretRead(task, secret))
+                        .toList()),
                 task.text("KillSignal"),
                 !task.text("User").isEmpty(),
                 task.block("CSIPluginConfig").exists());
+    }
+
+    /** A task takes its keys as <code>${secret.NAME.KEY}</code>, in any of its settings. */
+    private static SecretRead secretRead(Block task, Block secret) {
+        Pattern use = Pattern.compile("\\$\\{secret\\." + Pattern.quote(secret.text("Name")) + "\\.([\\w.-]+)}");
+        return SecretRead.ofBlock(
+                secret.text("Path"),
+                secret.block("Config").findTexts("engine").contains("kv_v2") ? 2 : 1,
+                use.matcher(task.json().toString())
+                        .results()
+                        .map(key -> key.group(1))
+                        .toList());
     }
 
     private static VaultBlock vault(Block vault) {

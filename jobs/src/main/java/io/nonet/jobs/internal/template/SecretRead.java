@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One call of {@code secret}, {@code secrets} or {@code pkiCert} in a template, and what the template takes from its answer. */
 public final class SecretRead {
@@ -36,6 +37,21 @@ public final class SecretRead {
         this.path = path.replaceFirst("\\?.*", "").strip().replaceAll("^/+|(?<!/)/+$", "");
         this.hasArguments = hasArguments;
         this.isCertain = isCertain;
+    }
+
+    /**
+     * The call that Nomad makes for a block {@code secret}: {@code client/allocrunner/taskrunner/secrets/vault_provider.go} of Nomad 1.11.0.
+     *
+     * @param version of the engine that the block expects
+     * @param keys those that the task uses
+     */
+    public static SecretRead ofBlock(String path, int version, List<String> keys) {
+        SecretRead read = new SecretRead("secret", path, false, true);
+        List<String> data = List.of("Data", "data").subList(0, version);
+        read.takes(data, false, TemplateData.PLACEHOLDER);
+        keys.forEach(key ->
+                read.takes(Stream.concat(data.stream(), Stream.of(key)).toList(), true, TemplateData.PLACEHOLDER));
+        return read;
     }
 
     /** @param fields such as {@code Data}, {@code data} and {@code password} */

@@ -146,6 +146,22 @@ class JobSecretsInVaultTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"kv_v2, kv/data/a", "kv, kv/a"})
+    void aBlockSecretNeedsTheKeysThatItsTaskUses(String engine, String path) {
+        JobSpec job = TestingJob.job("""
+                {'Tasks': [{'Vault': {}, 'Env': {'A': '${secret.db.pw} ${secret.other.no}'}, 'Secrets': [
+                {'Name': 'db', 'Provider': 'vault', 'Path': '%s', 'Config': {'engine': '%s'}},
+                {'Name': 'other', 'Provider': 'nomad', 'Path': 'nomad/jobs'}]}]}""".formatted(path, engine));
+
+        assertThat(new JobSecrets(job, Map.of()).missing())
+                .singleElement()
+                .asString()
+                .contains("kv/a/pw ");
+        assertThat(new JobSecrets(job, Map.of("kv/a", Map.of("pw", "x"))).missing())
+                .isEmpty();
+    }
+
     private static String template(JobSpec job) {
         return job.json().findValuesAsText("EmbeddedTmpl").get(0);
     }
