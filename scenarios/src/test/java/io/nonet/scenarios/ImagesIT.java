@@ -74,7 +74,9 @@ class ImagesIT {
                     cluster, PlannedJob.plan(cluster, job(reference, "")).spec());
 
             Polling.await("the end of the task", LIMIT)
-                    .until(job::allocations, all -> !all.isEmpty() && all.stream().allMatch(Allocation::isEnded));
+                    .until(
+                            job::allocations,
+                            all -> !all.isEmpty() && all.stream().allMatch(Allocation::isEnded));
             assertThat(job.allocations()).extracting(Allocation::clientStatus).containsOnly("complete");
         }
     }

@@ -11,7 +11,6 @@ import io.nonet.docker.SideContainer;
 import io.nonet.jobs.internal.standin.ProgramImage;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Layout;

@@ -38,7 +38,8 @@ public final class ImageCommand extends CliCommand {
             description =
                     "Your engine first pulls an image that it lacks, with your logins. Clients that have the same image get nothing."
                             + " Run it again after you have rebuilt an image, or added a node.",
-            footer = {"  ./nonet image load shop:1", "  ./nonet image load postgres:17 registry.example.com/shop/api:4"})
+            footer = {"  ./nonet image load shop:1", "  ./nonet image load postgres:17 registry.example.com/shop/api:4"
+            })
     static final class Load extends ClusterCommand {
         @Parameters(arity = "1..*", paramLabel = "IMAGE", description = "Its name, as a job has it.")
         private List<String> images = new ArrayList<>();
@@ -61,7 +62,8 @@ public final class ImageCommand extends CliCommand {
                 code = Math.max(code, load(ClusterImages.of(cluster, up), image, up.size()));
             }
             String off = all.stream()
-                    .filter(client -> up.stream().noneMatch(machine -> machine.node().equals(client)))
+                    .filter(client ->
+                            up.stream().noneMatch(machine -> machine.node().equals(client)))
                     .map(NodeSpec::name)
                     .collect(Collectors.joining(", "));
             if (!off.isEmpty()) {

@@ -68,7 +68,9 @@ public final class HostImages implements AutoCloseable {
     public static HostImages openFor(String wanted) {
         HostImages own = open();
         try {
-            return own.read("/version").map(about -> about.path("Arch").asText()).equals(Optional.of(wanted))
+            return own.read("/version")
+                            .map(about -> about.path("Arch").asText())
+                            .equals(Optional.of(wanted))
                     ? own
                     : new HostImages(own.engine, Optional.of(wanted));
         } catch (EnvironmentUnusableException e) {
@@ -140,7 +142,8 @@ public final class HostImages implements AutoCloseable {
             while (events.hasNextValue()) {
                 JsonNode event = events.nextValue();
                 if (event.has("errorDetail") || event.has("error")) {
-                    return Optional.of(event.at("/errorDetail/message").asText(event.path("error").asText()));
+                    return Optional.of(event.at("/errorDetail/message")
+                            .asText(event.path("error").asText()));
                 }
                 progress.accept(layers.after(event));
             }

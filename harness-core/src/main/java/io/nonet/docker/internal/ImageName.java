@@ -52,6 +52,8 @@ public record ImageName(String repository, Optional<String> tag, Optional<String
 
     @Override
     public String toString() {
-        return repository + tag.map(":"::concat).orElse("") + digest.map("@"::concat).orElse("");
+        return repository
+                + tag.map(":"::concat).orElse("")
+                + digest.map("@"::concat).orElse("");
     }
 }

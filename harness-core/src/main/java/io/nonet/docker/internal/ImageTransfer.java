@@ -148,7 +148,9 @@ public final class ImageTransfer {
                 // An archive that ends early is not the machine's fault.
                 if (!sent.isCompletedExceptionally()) {
                     throw new MachineException(
-                            machine.node().name(), "cannot receive the image " + names.get(0) + ": " + e.getMessage(), e);
+                            machine.node().name(),
+                            "cannot receive the image " + names.get(0) + ": " + e.getMessage(),
+                            e);
                 }
             }
             long bytes = sent.exceptionally(e -> -1L).join();

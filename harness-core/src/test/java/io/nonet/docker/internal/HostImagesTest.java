@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class HostImagesTest {
-    private static final List<RegistryLogin> LOGINS = List.of(RegistryLogin.of("old", "a"), RegistryLogin.of("new", "b"));
+    private static final List<RegistryLogin> LOGINS =
+            List.of(RegistryLogin.of("old", "a"), RegistryLogin.of("new", "b"));
     private static final String PULLED = """
             {"status": "Pulling fs layer", "id": "a"}
             {"status": "Pulling fs layer", "id": "b"}
@@ -58,7 +59,8 @@ class HostImagesTest {
         DockerHttpClient engine = new DockerHttpClient() {
             @Override
             public Response execute(Request request) {
-                String login = new String(Base64.getUrlDecoder().decode(request.headers().get("X-Registry-Auth")), UTF_8);
+                String login = new String(
+                        Base64.getUrlDecoder().decode(request.headers().get("X-Registry-Auth")), UTF_8);
                 logins.add(login);
                 return new Answer(answerToLogin.apply(login));
             }

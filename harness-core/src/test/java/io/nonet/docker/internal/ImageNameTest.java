@@ -38,7 +38,18 @@ class ImageNameTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "Shop", "shop:", "shop web", "-shop", "a//b", "../json", "shop?x=1", "shop@sha256:12", "a___b"})
+            strings = {
+                "",
+                "Shop",
+                "shop:",
+                "shop web",
+                "-shop",
+                "a//b",
+                "../json",
+                "shop?x=1",
+                "shop@sha256:12",
+                "a___b"
+            })
     void refusesWhatDockerRefuses(String text) {
         assertThat(ImageName.parse(text)).isEmpty();
     }

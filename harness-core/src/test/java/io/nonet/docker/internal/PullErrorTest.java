@@ -29,9 +29,10 @@ class PullErrorTest {
 
     @Test
     void takesNoWordOfTheNameForACause() {
-        assertThat(PullError.of(
-                        "shop/zstd-timeout:1",
-                        "pull access denied for shop/zstd-timeout, repository does not exist or may require 'docker login'"))
+        assertThat(
+                        PullError.of(
+                                "shop/zstd-timeout:1",
+                                "pull access denied for shop/zstd-timeout, repository does not exist or may require 'docker login'"))
                 .isEqualTo(PullError.NAME_OR_LOGIN);
     }
 }

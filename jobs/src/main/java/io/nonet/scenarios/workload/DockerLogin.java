@@ -1,17 +1,13 @@
 package io.nonet.scenarios.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.docker.internal.RegistryLogin;
 import io.nonet.docker.internal.RegistryLogins;
-import io.nonet.observe.FileErrors;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -49,7 +45,9 @@ final class DockerLogin {
         ObjectNode login = Json.object();
         // Docker refuses the whole file if one login has no user.
         if (!given.user().isEmpty()) {
-            login.put("auth", Base64.getEncoder().encodeToString((given.user() + ":" + given.password()).getBytes(UTF_8)));
+            login.put(
+                    "auth",
+                    Base64.getEncoder().encodeToString((given.user() + ":" + given.password()).getBytes(UTF_8)));
             passwords.add(given.password());
         }
         if (!given.identityToken().isEmpty()) {

@@ -3,13 +3,11 @@ package io.nonet.scenarios.workload;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
 import io.nonet.jobs.internal.image.PauseImage;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ProxyBlock;
-import io.nonet.junit.Story;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
@@ -77,7 +75,8 @@ public final class EnvoyImages {
         } catch (MissingImageException e) {
             throw new EnvironmentUnusableException(
                     "Connect needs Envoy's image " + wanted + ", " + e.getMessage(),
-                    e.remedy() + ". Or set " + VARIABLE + " to another image of Envoy, such as one of your own registry.",
+                    e.remedy() + ". Or set " + VARIABLE
+                            + " to another image of Envoy, such as one of your own registry.",
                     e);
         }
     }

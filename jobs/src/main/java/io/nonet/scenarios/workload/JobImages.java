@@ -88,7 +88,9 @@ final class JobImages {
                 provide(ClusterImages.name(name), settings);
             } catch (MissingImageException e) {
                 if (!cluster.topology().offline()
-                        && settings.login().filter(DriverSettings.Login::hasVariables).isPresent()) {
+                        && settings.login()
+                                .filter(DriverSettings.Login::hasVariables)
+                                .isPresent()) {
                     warnOfPull(task, "only the running task knows its login, and your Docker cannot pull " + name);
                     return;
                 }

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
-import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.testing.TestingJob;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.model.DriverSettings.Login;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
-import java.util.Optional;
+import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,8 +43,13 @@ class TaskImageTest {
     @Test
     void knowsWhetherTheFileTellsTheLogin() {
         ObjectNode task = task("docker", "r.io/shop:1");
-        task.withObject("/Config").putArray("auth").addObject().put("username", "me").put("password", "${TOKEN}");
-        assertThat(block(task).settings().get().login().map(Login::hasVariables)).contains(true);
+        task.withObject("/Config")
+                .putArray("auth")
+                .addObject()
+                .put("username", "me")
+                .put("password", "${TOKEN}");
+        assertThat(block(task).settings().get().login().map(Login::hasVariables))
+                .contains(true);
 
         task.putObject("Env").put("TOKEN", "hunter2");
         assertThat(block(task).settings().get().login()).contains(new Login("me", "hunter2"));

@@ -122,14 +122,17 @@ public final class ClusterImages {
         try {
             Optional<Image> local = engine.flatMap(host -> host.find(name));
             // Such as one that was built on the clients.
-            if (local.isEmpty() && !Parallel.map(clients, client -> tag(client, name, names)).contains(false)) {
+            if (local.isEmpty()
+                    && !Parallel.map(clients, client -> tag(client, name, names))
+                            .contains(false)) {
                 return false;
             }
             if (engine.isEmpty()) {
                 return pullOnClients(name, names, "this computer has no Docker engine", "", architecture);
             }
             HostImages host = engine.get();
-            if (local.filter(image -> !image.isPulled() || runs(image, architecture)).isEmpty()) {
+            if (local.filter(image -> !image.isPulled() || runs(image, architecture))
+                    .isEmpty()) {
                 RegistryLogins found = logins.apply(new RegistryLogins(name)).addUsers(System.getenv());
                 Optional<String> error = pull(host, name, found);
                 if (error.isPresent() && local.isEmpty()) {
@@ -138,8 +141,8 @@ public final class ClusterImages {
                 }
                 local = host.find(name);
             }
-            Image image = local.orElseThrow(() -> MissingImageException.ofPull(
-                    name, "the engine does not list it after its pull", "", architecture));
+            Image image = local.orElseThrow(() ->
+                    MissingImageException.ofPull(name, "the engine does not list it after its pull", "", architecture));
             requireArchitecture(name, image, architecture);
             return copy(new ImageTransfer(host, image, names), name);
         } finally {
@@ -197,7 +200,8 @@ public final class ClusterImages {
      */
     private boolean pullOnClients(ImageName name, List<String> names, String error, String more, String architecture) {
         PullError kind = PullError.of(name.toString(), error);
-        boolean mayHelp = hasOwnWay || kind == PullError.UNREACHABLE || kind == PullError.FORMAT || kind == PullError.OTHER;
+        boolean mayHelp =
+                hasOwnWay || kind == PullError.UNREACHABLE || kind == PullError.FORMAT || kind == PullError.OTHER;
         if (cluster.topology().offline() || !mayHelp) {
             throw MissingImageException.ofPull(name, error, more, architecture);
         }
@@ -213,11 +217,16 @@ public final class ClusterImages {
                     && (kind == PullError.UNREACHABLE || kind == PullError.OTHER);
             throw isTelling
                     ? MissingImageException.ofPull(
-                            name, errors.get(0), lines(Stream.of("That is a client's error. On this computer: " + error)), architecture)
+                            name,
+                            errors.get(0),
+                            lines(Stream.of("That is a client's error. On this computer: " + error)),
+                            architecture)
                     : MissingImageException.ofPull(
                             name,
                             error,
-                            more + lines(Stream.of("The clients cannot pull it, either: " + errors.get(0)).filter(any -> hasOwnWay)),
+                            more
+                                    + lines(Stream.of("The clients cannot pull it, either: " + errors.get(0))
+                                            .filter(any -> hasOwnWay)),
                             architecture);
         }
         return true;
@@ -236,9 +245,8 @@ public final class ClusterImages {
 
     /** False if the client has no such image. */
     private static boolean tag(Machine client, ImageName name, List<String> names) {
-        return names.stream()
-                .allMatch(other -> client.exec(SHORT, List.of("docker", "tag", name.toString(), other))
-                        .succeeded());
+        return names.stream().allMatch(other -> client.exec(SHORT, List.of("docker", "tag", name.toString(), other))
+                .succeeded());
     }
 
     /** As Go names it. */
@@ -264,13 +272,14 @@ public final class ClusterImages {
             throw new MissingImageException(
                     "which is for the architecture " + image.architecture() + "; the clients have " + architecture
                             + ", and emulate no other",
-                    "choose a tag for linux/" + architecture + ", or build one: docker build --platform linux/" + architecture,
+                    "choose a tag for linux/" + architecture + ", or build one: docker build --platform linux/"
+                            + architecture,
                     false);
         }
         if (!image.architecture().isEmpty() && !image.architecture().equals(architecture)) {
             new Story(cluster.timeline())
-                    .warn("The image " + name + " is for " + image.architecture() + ", and the clients have " + architecture
-                            + ". If it is emulated, its tasks are slower than in production.");
+                    .warn("The image " + name + " is for " + image.architecture() + ", and the clients have "
+                            + architecture + ". If it is emulated, its tasks are slower than in production.");
         }
     }
 }

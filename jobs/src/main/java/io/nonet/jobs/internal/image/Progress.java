@@ -28,7 +28,8 @@ final class Progress {
     static <T> T step(Timeline timeline, String description, Function<Consumer<String>, T> work) {
         Progress progress = new Progress(timeline);
         return new Story(timeline).step(description, () -> {
-            RepeatedWork reports = RepeatedWork.start(Duration.ofMillis(250), List.of(() -> progress.report(description)));
+            RepeatedWork reports =
+                    RepeatedWork.start(Duration.ofMillis(250), List.of(() -> progress.report(description)));
             try (reports) {
                 return work.apply(words -> progress.latest = words);
             }

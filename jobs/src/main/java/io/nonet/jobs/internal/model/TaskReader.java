@@ -101,8 +101,8 @@ final class TaskReader {
         Map<String, String> modes = new LinkedHashMap<>();
         Stream.of("pid", "ipc", "uts", "userns")
                 .forEach(kind -> settings.givenText(kind + "_mode").ifPresent(mode -> modes.put(kind, mode)));
-        Optional<String> image =
-                Optional.of(settings.text("image")).filter(any -> settings.json().hasNonNull("image"));
+        Optional<String> image = Optional.of(settings.text("image"))
+                .filter(any -> settings.json().hasNonNull("image"));
         // A list in HCL, and an object in some files in JSON.
         Optional<DriverSettings.Login> login = settings.givenBlock("auth/0")
                 .or(() -> settings.givenBlock("auth"))

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
