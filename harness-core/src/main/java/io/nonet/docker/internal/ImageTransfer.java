@@ -46,7 +46,7 @@ public final class ImageTransfer {
     private final String note;
     private final String folder;
 
-    /** @param names those that the copies get, each with a tag */
+    /** For copies that get these names, each with a tag. */
     public ImageTransfer(HostImages host, HostImages.Image image, List<String> names) {
         this.host = host;
         this.image = image;

@@ -25,7 +25,7 @@ public enum PullError {
         this.words = words;
     }
 
-    /** @param image its name says nothing, whichever words it has */
+    /** Finds the cause in a message. The name of the image says nothing, whichever words it has. */
     public static PullError of(String image, String message) {
         String repository = ImageName.parse(image).map(ImageName::repository).orElse(image);
         String rest = message.replaceAll("\"[^\"]*\"|https?://\\S+", " ")
