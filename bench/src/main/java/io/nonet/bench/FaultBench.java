@@ -65,7 +65,8 @@ record FaultBench(Cluster cluster, Figures figures) {
         partition("halves", Partition.halves(all));
         partition("all links", Partition.split(all.stream().map(List::of).toList()));
         plainRules(cluster.topology().nodes().get(0));
-        cluster.readiness().await(Duration.ofMinutes(2));
+        // Not await: after a short cut, gossip may show a server as leaving for good. Readiness.rejoin says why.
+        cluster.readiness().recover(Duration.ofMinutes(2));
     }
 
     private void startService() {

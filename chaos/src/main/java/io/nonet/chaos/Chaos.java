@@ -13,12 +13,14 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -138,6 +140,16 @@ public class Chaos {
         return journal.read();
     }
 
+    /** The fault that keeps a Nomad client from starting: it waits for its Consul agent and its Docker engine. */
+    Optional<ActiveFault> blockerOfNomad(NodeSpec node) {
+        return active().stream()
+                .filter(other -> node.is(Role.NOMAD_CLIENT)
+                        && other.fault() instanceof ProcessFault process
+                        && process.node().equals(node.name())
+                        && (process.service() == Service.CONSUL || process.service() == Service.DOCKERD))
+                .findFirst();
+    }
+
     /** The active network faults by id, oldest first, in a new map. */
     Map<String, LinkFault> linkFaults() {
         Map<String, LinkFault> faults = new LinkedHashMap<>();
@@ -192,18 +204,35 @@ public class Chaos {
             }
         }
         boolean hadLinkFaults = !linkFaults().isEmpty();
-        change.run();
-        List<String> changed = nodes.stream().map(NodeSpec::name).toList();
-        journal.locked(() -> {
-            List<ActiveFault> left = journal.read().stream()
-                    .flatMap(active -> afterChange(active, changed).stream())
-                    .toList();
-            journal.write(left);
-            return left;
-        });
+        try {
+            change.run();
+        } catch (NotReadyException e) {
+            // The machines may be new although an agent is late.
+            if (cluster.machines().size() == cluster.topology().nodes().size()) {
+                follow(nodes, hadLinkFaults);
+            }
+            throw e;
+        }
+        follow(nodes, hadLinkFaults);
+    }
+
+    private void follow(List<NodeSpec> nodes, boolean hadLinkFaults) {
+        journal.locked(() -> update(nodes.stream().map(NodeSpec::name).toList()));
         if (hadLinkFaults) {
             reapply();
         }
+    }
+
+    /** Takes out of the journal what has ended with these nodes' machines, or with nodes that are gone. Returns the rest. */
+    private List<ActiveFault> update(List<String> changed) {
+        List<ActiveFault> known = journal.read();
+        List<ActiveFault> left = known.stream()
+                .flatMap(active -> afterChange(active, changed).stream())
+                .toList();
+        if (!left.equals(known)) {
+            journal.write(left);
+        }
+        return left;
     }
 
     private Optional<ActiveFault> afterChange(ActiveFault active, List<String> changed) {
@@ -222,8 +251,7 @@ public class Chaos {
                     .map(left -> new ActiveFault(active.id(), new NetworkFault(left), active.since(), active.proof()));
         }
         return active.fault() instanceof NodeFault fault
-                        && changed.contains(fault.node())
-                        && (!exists.test(fault.node()) || mechanism(active).isLost())
+                        && (!exists.test(fault.node()) || (changed.contains(fault.node()) && mechanism(active).isLost()))
                 ? Optional.empty()
                 : Optional.of(active);
     }
@@ -295,7 +323,8 @@ public class Chaos {
 
         /** Returns the faults in the journal that were healed. */
         private List<Injection> heal() {
-            List<ActiveFault> known = journal.read();
+            // A removal may have been killed before the faults of its node were taken out.
+            List<ActiveFault> known = update(List.of());
             // Machines first: services cannot be repaired while their machine is off.
             List<Machine> off = cluster.machinesOff();
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));

@@ -58,7 +58,7 @@ public record MachineFault(String node) implements NodeFault {
         @Override
         void checkBefore() {
             if (!machine.isUp()) {
-                throw new FaultException(node + " is already down");
+                throw new FaultException(node + " is already down. " + howToHeal(Service.LINK));
             }
             for (ActiveFault other : chaos.active()) {
                 if (other.fault().onMachine().filter(node::equals).isPresent()) {

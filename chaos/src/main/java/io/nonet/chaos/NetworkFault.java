@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -181,21 +182,7 @@ public record NetworkFault(LinkFault links) implements Fault {
 
         @Override
         void checkBefore() {
-            try {
-                answersBefore = probeLinks(LinkProof::answersBefore);
-            } catch (FaultException e) {
-                // If the links do not work because of another fault, the message says to heal that one first.
-                Set<String> needed = footprint().needs();
-                throw chaos.active().stream()
-                        .filter(other ->
-                                !Collections.disjoint(other.fault().footprint().breaks(), needed))
-                        .findFirst()
-                        .map(cause -> new FaultException(
-                                e.getMessage() + ". Fault " + cause.id() + " is active there: "
-                                        + cause.fault().description() + ". Heal it first.",
-                                e))
-                        .orElse(e);
-            }
+            answersBefore = probeLinks(LinkProof::answersBefore);
         }
 
         /** The fault is already in the journal, so {@code linkFaults} has it. */
@@ -227,8 +214,14 @@ public record NetworkFault(LinkFault links) implements Fault {
         /** Runs a step of {@link LinkProof}; if that fails, throws a {@link FaultException}. */
         private <T> T probeLinks(Function<LinkProof, T> step) {
             try {
-                return step.apply(
-                        new LinkProof(chaos.cluster, links, otherFaults().values()));
+                Set<String> broken = chaos.active().stream()
+                        .flatMap(other -> other.fault().footprint().breaks().stream())
+                        .collect(Collectors.toCollection(HashSet::new));
+                chaos.cluster.topology().nomadClients().stream()
+                        .filter(client -> chaos.blockerOfNomad(client).isPresent())
+                        .filter(client -> !chaos.cluster.nomadSystem().answers(client))
+                        .forEach(client -> broken.add(Footprint.agent(client.name(), Service.NOMAD)));
+                return step.apply(new LinkProof(chaos.cluster, links, otherFaults().values(), broken));
             } catch (LinkException | MachineException e) {
                 throw new FaultException(String.valueOf(e.getMessage()), e);
             }

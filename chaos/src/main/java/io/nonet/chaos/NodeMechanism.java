@@ -12,6 +12,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -107,17 +108,36 @@ abstract class NodeMechanism extends Mechanism {
     /** @throws FaultException if the service is down, frozen or starved, or its machine is off */
     final void requireRunning(Service service) {
         if (!machine.isUp()) {
-            throw new FaultException(machine.node().name() + " is down");
+            throw new FaultException(machine.node().name() + " is down. " + howToHeal(service));
         }
         // A starved agent is stopped most of the time, too.
         requireNo(CpuStarvationFault.class, service);
         if (machine.services().isPaused(service)) {
-            throw new FaultException(target + " is paused. Resume or heal it first.");
+            throw new FaultException(target + " is paused. " + howToHeal(service));
         }
         if (!machine.services().isRunning(service)) {
-            throw new FaultException(
-                    target + " is not running: " + machine.services().status(service));
+            throw new FaultException(target + " is not running. " + howToHeal(service));
         }
+    }
+
+    /** Names the fault that keeps a service of this node from working, if one is known, and the command that heals it. */
+    final String howToHeal(Service service) {
+        String agent = Footprint.agent(machine.node().name(), service);
+        String name = " --name " + cluster.name() + ".";
+        return chaos.active().stream()
+                .filter(other -> other.fault().footprint().breaks().contains(agent))
+                .findFirst()
+                .map(cause -> "Fault " + cause.id() + " is active there: " + cause.fault().description()
+                        + ". Heal it first: nonet heal " + cause.id() + name)
+                .orElse("No known fault explains that. Heal it first: nonet heal" + name);
+    }
+
+    /** Says why a service that was started does not answer yet, if another fault is the reason. */
+    final Optional<String> blocked(Service service) {
+        return chaos.blockerOfNomad(machine.node())
+                .filter(any -> service == Service.NOMAD && machine.services().isRunning(service) && !answers(service))
+                .map(cause -> "it was started, and will answer once " + cause.id() + " is healed: "
+                        + cause.fault().description());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -137,6 +138,10 @@ public record ProcessFault(String node, Service service, Action action) implemen
 
         @Override
         String awaitHealed() {
+            Optional<String> blocked = action == Action.KILL || action == Action.STOP ? blocked(service) : Optional.empty();
+            if (blocked.isPresent()) {
+                return blocked.get();
+            }
             await(
                     "runs and answers again",
                     () -> services.isRunning(service) && !services.isPaused(service) && answers(service));

@@ -45,6 +45,7 @@ import io.nonet.topology.Versions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -102,7 +103,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("rotate", RotateCommand::new);
         COMMANDS.put("torture", TortureCommand::new);
         COMMANDS.put("judge", JudgeCommand::new);
-        COMMANDS.put("heal", HealCommand::new);
+        COMMANDS.put("heal", () -> new HealCommand(Main::runAnother));
         COMMANDS.put("faults", FaultsCommand::new);
         COMMANDS.put("try", TryCommand::new);
         COMMANDS.put("scenario", ScenarioCommand::new);
@@ -110,7 +111,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("dashboard", DashboardCommand::new);
         COMMANDS.put("report", ReportCommand::new);
         COMMANDS.put("stop", PowerCommands.Stop::new);
-        COMMANDS.put("start", PowerCommands.Start::new);
+        COMMANDS.put("start", () -> new PowerCommands.Start(Main::runAnother));
         COMMANDS.put("down", RemovalCommands.Down::new);
         COMMANDS.put("sweep", RemovalCommands.Sweep::new);
         COMMANDS.put("doctor", DoctorCommand::new);
@@ -173,6 +174,10 @@ public final class Main implements Callable<Integer> {
             code = errors.report(e);
         }
         return context.terminal().outputLost() ? errors.outputLost(code) : code;
+    }
+
+    private static int runAnother(CliContext context, List<String> arguments) {
+        return new Main(context, false).run(arguments.toArray(String[]::new));
     }
 
     /** The parser of one command. To start fast: reading the annotations of all commands takes a good part of a second. */

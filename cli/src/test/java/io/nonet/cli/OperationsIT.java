@@ -1,10 +1,12 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nonet.cli.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -98,6 +100,31 @@ class OperationsIT {
     }
 
     @Test
+    void operationsKnowTheFaultsAndEachOther() throws Exception {
+        Files.writeString(folder.resolve("three.yaml"), "layout:\tthree\ndrivers: [raw_exec]\n");
+        ok("up --config three.yaml");
+        ok("kill node-1 consul");
+        assertThat(nonet(ExitCode.FAILED, "restart node-1 consul")).contains("f1", "nonet heal");
+        assertThat(nonet(ExitCode.UNUSABLE, "restart node-2 consul")).contains("quorum", "f1", "--force");
+        ok("partition --isolate node-1");
+        ok("heal f1");
+        assertThat(nonet(ExitCode.UNUSABLE, "node replace node-2")).contains("quorum", "f2");
+        nonet(ExitCode.UNUSABLE, "rotate gossip --agent nomad");
+        ok("heal --wait");
+
+        TestingCommand rotation = TestingCommand.start(folder, "rotate", "ca", "--name", name);
+        await().atMost(Duration.ofMinutes(3)).until(() -> rotation.said().contains("add the new authority"));
+        rotation.process().destroyForcibly().waitFor();
+        assertThat(nonet(ExitCode.FAILED, "status")).contains("unfinished", "rotate ca");
+        nonet(ExitCode.UNUSABLE, "node add nomad-client");
+        ok("rotate ca");
+        ok("status");
+
+        ok("kill node-1 machine");
+        assertThat(nonet(ExitCode.FAILED, "node wipe node-2 --force")).contains("no leader");
+    }
+
+    @Test
     void aSnapshotOfAnotherClusterStartsNoJob() throws Exception {
         up(" --acl");
         on("nomad-server-0", """
@@ -105,6 +132,10 @@ class OperationsIT {
                 nomad job run - <<'END'
                 job "mark" {
                   task "mark" {
+                    service {
+                      name     = "mark"
+                      provider = "nomad"
+                    }
                     driver = "raw_exec"
                     config {
                       command = "sh"
@@ -126,7 +157,8 @@ class OperationsIT {
         nonet(ExitCode.USAGE, "snapshot restore saved/consul.snap cut.snap");
         assertThat(on("consul-0", "consul kv get -keys shop/")).isEmpty();
 
-        assertThat(ok("snapshot restore saved")).doesNotContain(SECRET);
+        assertThat(ok("snapshot restore saved")).doesNotContain(SECRET, "If this lasts");
+        assertThat(on("nomad-server-0", "nomad service list")).doesNotContain("mark");
         assertThat(on("consul-0", "consul kv get shop/db")).contains(SECRET);
         assertThat(on("nomad-server-0", "nomad var get -item password shop/db; nomad job status -short mark"))
                 .contains(SECRET, "(stopped)");

@@ -37,15 +37,14 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
             "The node runs the new version.\n  What to do: wait until its checks pass, and then"
                     + " upgrade the other nodes. A check with a long interval may not have run yet.";
 
-    /** Without a leader it waits only for an answer. It gives up early on an agent that keeps crashing. */
+    /** If the node reaches no leader, it waits only for an answer. It gives up early on an agent that keeps crashing. */
     void run() {
-        boolean hasLeader = new AgentSystem(cluster, agent).selfDeclaredLeader().isPresent();
-        run(hasLeader && report().isPresent(), false, () -> {});
+        run(Reach.hasLeader(cluster, new AgentSystem(cluster, agent), node) && report().isPresent(), false, () -> {});
     }
 
     /** @param justBefore runs once the agent's state was read */
     void upgrade(Runnable justBefore) {
-        run(true, true, justBefore);
+        run(cluster.directory().activeFaults().isEmpty() || Reach.hasLeader(cluster, new AgentSystem(cluster, agent), node), true, justBefore);
     }
 
     /** @param catchesUp whether to wait for its log and its checks */

@@ -133,6 +133,12 @@ public class AgentSystem {
                 .findFirst();
     }
 
+    /** Whether any server names a leader. */
+    boolean isLeaderKnown() {
+        List<String> names = servers().stream().map(NodeSpec::name).toList();
+        return !Collections.disjoint(Parallel.map(servers(), node -> leaderSeenBy(node, this::shortLimit)), names);
+    }
+
     /** Those of these nodes that run the agent, in the order of a rolling restart: the followers, the leader, and then the others. */
     public List<NodeSpec> inRollingOrder(List<NodeSpec> nodes) {
         Optional<NodeSpec> leader = selfDeclaredLeader();
@@ -148,8 +154,20 @@ public class AgentSystem {
      * its log again, and the checks pass that did before. Tasks keep running.
      *
      * @throws NotReadyException if the agent keeps crashing or does not answer; the message has the end of its log
+     * @throws EnvironmentUnusableException if {@link Operations} refuses it
      */
     public void restart(NodeSpec node) {
+        cluster.operations().requireRestartable(this, List.of(node));
+        restartAnyway(node);
+    }
+
+    /** Whether the agent on a node answers, and no fault stands against its restart. */
+    boolean canRestart(NodeSpec node) {
+        return cluster.operations().faultAgainstRestart(node, agent).isEmpty() && answers(node);
+    }
+
+    /** For a step that must be taken whatever it costs, such as one that undoes another. */
+    void restartAnyway(NodeSpec node) {
         AgentRestart restart = new AgentRestart(cluster, node, agent, AgentRestart.START_LIMIT);
         cluster.shell(node).asCommand("sv restart /etc/service/" + agent.label(), restart::run);
     }
@@ -189,7 +207,7 @@ public class AgentSystem {
     }
 
     /** The server at an address with a port; empty if it is not one of the cluster's. */
-    private Optional<NodeSpec> serverAt(String address) {
+    Optional<NodeSpec> serverAt(String address) {
         return servers().stream()
                 .filter(server -> cluster.findMachine(server)
                         .filter(machine -> address.startsWith(machine.address() + ":"))

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * Gives nodes new certificates, or the cluster a new authority. Machines that are off get their files, too. Each method is safe to repeat
- * after an interrupt.
+ * after an interrupt. The rules of {@link Operations} hold.
  */
 public final class CertificateRotation {
     private final Cluster cluster;
@@ -55,13 +55,36 @@ public final class CertificateRotation {
      */
     public void renew(List<NodeSpec> nodes, Optional<Duration> lifetime, Nomad how) {
         Authority authority = authority(cluster);
-        requireNoneFrozen(nodes);
         lifetime.filter(time -> time.compareTo(rest(authority)) > 0).ifPresent(time -> {
             throw new TopologyException("lifetime", "at most the authority's", time.toString())
                     .saying(
                             "the authority expires at " + authority.expires()
                                     + ", and all its certificates with it. Choose a shorter time, or make a new one with nonet rotate ca.");
         });
+        List<String> names = nodes.stream().map(NodeSpec::name).toList();
+        List<String> arguments = new ArrayList<>(names);
+        lifetime.ifPresent(time -> arguments.add("--lifetime=" + time.toSeconds() + "s"));
+        if (how == Nomad.RELOAD) {
+            arguments.add("--reload");
+        }
+        cluster.operations()
+                .run(
+                        UnfinishedOperation.of("rotate certificates", names, arguments),
+                        () -> requirePossible(nodes, how),
+                        () -> giveAll(nodes, authority, lifetime, how));
+    }
+
+    private void requirePossible(List<NodeSpec> nodes, Nomad how) {
+        requireNoneFrozen(nodes);
+        if (how == Nomad.RESTART) {
+            List<NodeSpec> restarted = nodes.stream()
+                    .filter(node -> running(node).stream().anyMatch(system -> system.agent() == Agent.NOMAD))
+                    .toList();
+            cluster.operations().requireRestartable(cluster.nomadSystem(), restarted);
+        }
+    }
+
+    private void giveAll(List<NodeSpec> nodes, Authority authority, Optional<Duration> lifetime, Nomad how) {
         // A certificate that is meant to expire may do so before the cluster is ready.
         Runnable recover = lifetime.filter(time -> nodes.size() == 1).isPresent() ? () -> {} : procedure.recovery();
         List<NodeSpec> inOrder = new ArrayList<>(cluster.nomadSystem().inRollingOrder(nodes));
@@ -84,9 +107,15 @@ public final class CertificateRotation {
      */
     public void replaceAuthority(Duration lifetime) {
         Authority next = new Authority(cluster.topology(), now(), lifetime);
-        trust(next);
+        List<NodeSpec> nodes = cluster.topology().nodes();
+        List<String> subjects = new ArrayList<>(Readiness.names(nodes));
+        subjects.add("the authority");
+        cluster.operations()
+                .run(UnfinishedOperation.of("rotate ca", subjects, List.of()), () -> requirePossible(nodes, Nomad.RESTART), () -> {
+                    trust(next);
         signBy(next);
         trustOnly(next);
+                });
     }
 
     /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */
@@ -171,6 +200,7 @@ public final class CertificateRotation {
         Collections.reverse(systems);
         for (AgentSystem system : systems) {
             if (system.agent() == Agent.NOMAD && how == Nomad.RESTART) {
+                cluster.operations().requireRestartable(system, List.of(node));
                 // Not AgentSystem.restart, which would wait in vain if the certificate has expired by then.
                 cluster.shell(node).asCommand("sv restart /etc/service/nomad", () -> machine.services()
                         .restart(Service.NOMAD));

@@ -39,6 +39,7 @@ public final class Cluster implements AutoCloseable {
     private final ClusterDirectory directory;
     private final Timeline timeline;
     private final Runnable onClose;
+    private final Operations operations = new Operations(this);
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
@@ -299,14 +300,18 @@ public final class Cluster implements AutoCloseable {
      *
      * @throws io.nonet.topology.TopologyException if it is not a version, or the node does not run the agent
      * @throws EnvironmentUnusableException if the version is refused, is not compatible with the others or not available here, or the
-     *     provider does not support upgrades
+     *     provider does not support upgrades, or {@link Operations} refuses it
      * @throws NotReadyException if the agent does not start with that version, in which case the message has its log, or if checks do not
      *     pass again
      */
     public void upgrade(NodeSpec node, Agent agent, String version) {
         place().require(Capability.UPGRADES);
         VersionCheck.requireUpgradable(topology, topology.withUpgraded(node, agent, version));
-        new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT).run();
+        operations.run(
+                UnfinishedOperation.of(
+                        "upgrade", List.of(node.name() + "/" + agent.label()), List.of(node.name(), "--" + agent.label(), version)),
+                () -> operations.requireRestartable(new AgentSystem(this, agent), List.of(node)),
+                new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT)::run);
     }
 
     /** Records that an agent will run another version from its next start on. */
@@ -342,6 +347,11 @@ public final class Cluster implements AutoCloseable {
 
     public ClusterDirectory directory() {
         return directory;
+    }
+
+    /** The rules for changes of this cluster, and those that are unfinished. */
+    public Operations operations() {
+        return operations;
     }
 
     public Leaders leaders() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
@@ -188,10 +189,14 @@ public record ClusterDirectory(Path path) {
 
     /** The ids of the active faults, which the module {@code chaos} records. */
     public List<String> activeFaults() {
+        return readFaults().stream().map(RecordedFault::id).toList();
+    }
+
+    List<RecordedFault> readFaults() {
         try {
             return JSON.readTree(Files.readAllBytes(faults()))
                     .valueStream()
-                    .map(fault -> fault.path("id").asText())
+                    .map(RecordedFault::of)
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();
@@ -201,6 +206,49 @@ public record ClusterDirectory(Path path) {
                     "Delete the file, then run nonet heal, which removes all faults.",
                     e);
         }
+    }
+
+    /** The file with the unfinished operations; exists only while there are some. */
+    Path unfinished() {
+        return path.resolve("unfinished.json");
+    }
+
+    List<UnfinishedOperation> readUnfinished() {
+        try {
+            return JSON.readTree(readIfPresent(unfinished()).orElse("[]"))
+                    .valueStream()
+                    .map(one -> new UnfinishedOperation(
+                            texts(one.path("arguments")),
+                            texts(one.path("subjects")),
+                            one.path("harmless").asBoolean(),
+                            one.path("owner").asText()))
+                    .toList();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new EnvironmentUnusableException(
+                    unfinished() + " is not a valid list of unfinished operations.",
+                    "Delete the file, and run the operation again that was interrupted.",
+                    e);
+        }
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
+    }
+
+    void writeUnfinished(List<UnfinishedOperation> operations) {
+        if (operations.isEmpty()) {
+            try {
+                Files.deleteIfExists(unfinished());
+            } catch (IOException e) {
+                throw EnvironmentUnusableException.unremovable(unfinished(), e);
+            }
+            return;
+        }
+        JsonNode list = JSON.valueToTree(operations.stream()
+                .map(one -> Map.of(
+                        "arguments", one.arguments(), "subjects", one.subjects(), "harmless", one.isHarmless(), "owner", one.owner()))
+                .toList());
+        write(unfinished(), list.toPrettyString().getBytes(UTF_8));
     }
 
     /** The file with the number of the last fault. */
@@ -276,6 +324,7 @@ public record ClusterDirectory(Path path) {
             Files.deleteIfExists(lastFault());
             Files.deleteIfExists(versions());
             Files.deleteIfExists(savedIds());
+            Files.deleteIfExists(unfinished());
             deleteTokens();
         } catch (IOException e) {
             throw new EnvironmentUnusableException(
@@ -347,6 +396,7 @@ public record ClusterDirectory(Path path) {
                 versions(),
                 authority(),
                 savedIds(),
+                unfinished(),
                 gossipKey(Agent.CONSUL),
                 gossipKey(Agent.NOMAD));
         try {

@@ -8,37 +8,18 @@ import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Takes a node out of Consul and Nomad, as the vendors describe it. What needs a leader is left out while there is none. */
 record Departure(Cluster cluster, NodeSpec node) {
     /** Nomad has no command to leave. A server does so when it is interrupted, if it has this setting. */
     private static final String LEAVING = "/etc/nomad.d/zz-leave.json";
 
-    /** @throws EnvironmentUnusableException if a system has a leader now, and would have none without this server */
-    void requireQuorumWithout() {
-        for (AgentSystem system : cluster.systems()) {
-            if (system.servers().contains(node) && system.servers().size() > 1) {
-                system.selfDeclaredLeader().ifPresent(leader -> {
-                    List<String> voters = system.configuration(leader).servers().stream()
-                            .filter(peer -> peer.voter() && !isOf(peer, node))
-                            .map(RaftServer::address)
-                            .toList();
-                    long working = system.servers().stream()
-                            .filter(server -> system.answers(server)
-                                    && voters.stream().anyMatch(address -> isAt(address, server)))
-                            .count();
-                    if (working <= voters.size() / 2) {
-                        throw new EnvironmentUnusableException(
-                                "Without %s, %s would lose its quorum: %d of its other %d voters work."
-                                        .formatted(node.name(), system.agent().title(), working, voters.size()),
-                                "Heal, replace or remove the servers that are down first, or wait until the new ones have votes.");
-                    }
-                });
-            }
-        }
-    }
+    /** A server tries to join once a second, and the leader adds it at once. */
+    private static final Duration TO_BE_ADDED = Duration.ofSeconds(2);
 
     private boolean isOf(RaftServer peer, NodeSpec server) {
         // Nomad adds the region to the name.
@@ -54,7 +35,7 @@ record Departure(Cluster cluster, NodeSpec node) {
     /** Moves a client's tasks to others, for up to 30 s. */
     void drain() {
         AgentSystem nomad = cluster.nomadSystem();
-        if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node)) {
+        if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reach.hasLeader(cluster, nomad, node)) {
             nomad.selfDeclaredLeader().ifPresent(leader -> cluster.nomad(leader)
                     .nodes()
                     .current(node.name())
@@ -66,18 +47,8 @@ record Departure(Cluster cluster, NodeSpec node) {
     /** Lets those agents leave that can. The others then know at once that they are gone, and accept another address for the name. */
     void leave() {
         NodeShell shell = cluster.shell(node);
-        AgentSystem nomad = cluster.nomadSystem();
-        if (canLeave(nomad)) {
-            shell.run("echo '{\"leave_on_interrupt\": true}' >" + LEAVING);
-            try {
-                nomad.restart(node);
-            } finally {
-                shell.unrecorded("rm " + LEAVING);
-            }
-            shell.attempt("sv once /etc/service/nomad && sv interrupt /etc/service/nomad");
-            new Procedure(cluster).await("Nomad on " + node.name() + " has left", () -> !cluster.machine(node)
-                    .services()
-                    .isRunning(Service.NOMAD));
+        if (canLeave(cluster.nomadSystem())) {
+            leaveNomad();
         }
         if (cluster.topology().hasConsul() && canLeave(cluster.consulSystem())) {
             shell.asCommand("consul leave", () -> {
@@ -87,11 +58,45 @@ record Departure(Cluster cluster, NodeSpec node) {
         }
     }
 
+    private void leaveNomad() {
+        NodeShell shell = cluster.shell(node);
+        shell.run("echo '{\"leave_on_interrupt\": true}' >" + LEAVING);
+        try {
+            cluster.nomadSystem().restartAnyway(node);
+        } finally {
+            shell.unrecorded("rm " + LEAVING);
+        }
+        shell.attempt("sv once /etc/service/nomad && sv interrupt /etc/service/nomad");
+        new Procedure(cluster).await("Nomad on " + node.name() + " has left", () -> !cluster.machine(node)
+                .services()
+                .isRunning(Service.NOMAD));
+    }
+
+    /**
+     * Lets a Nomad server leave and join again, if Raft does not have it. That is so if it came back with a new id before gossip missed it:
+     * gossip then reports an update, which Nomad ignores ({@code serfEventHandler} in {@code nomad/serf.go} of 1.6). The leader would add it
+     * only when it next compares Raft with gossip, which it does once a minute.
+     */
+    void rejoinNomad() {
+        AgentSystem nomad = cluster.nomadSystem();
+        if (!node.is(Role.NOMAD_SERVER)) {
+            return;
+        }
+        Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
+                .filter(leader -> nomad.configuration(leader).servers().stream().noneMatch(peer -> isOf(peer, node)))
+                .map(leader -> "not in Raft");
+        if (new Procedure(cluster).lastProblem(TO_BE_ADDED, missing, () -> false).isPresent() && canLeave(nomad)) {
+            leaveNomad();
+            cluster.shell(node).run("sv up /etc/service/nomad");
+            new Procedure(cluster).await("Nomad on " + node.name() + " answers", () -> nomad.answers(node));
+        }
+    }
+
     private boolean canLeave(AgentSystem system) {
         return system.gossiping().contains(node)
                 && !system.servers().equals(List.of(node))
-                && system.answers(node)
-                && system.selfDeclaredLeader().isPresent();
+                && system.canRestart(node)
+                && Reach.hasLeader(cluster, system, node);
     }
 
     /** Does nothing if the machine is off or gone. */

@@ -4,6 +4,7 @@ import io.nonet.client.GossipKeyring;
 import io.nonet.client.Member;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.pki.SecretsIssuer;
@@ -32,22 +33,50 @@ public final class GossipRotation {
         return new GossipRotation(cluster, system);
     }
 
-    /** The members that would miss a change now: they do not answer, or the leader does not see them alive. */
+    /** The members that would miss a change now: they do not answer, or the leader does not reach them or see them alive. */
     public List<NodeSpec> away() {
-        List<String> alive = system.members(procedure.leader(system)).stream()
+        NodeSpec leader = procedure.leader(system);
+        // Gossip takes up to a minute to notice a partition.
+        List<NodeSpec> reached = Reach.from(
+                cluster, leader, system.gossiping(), system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
+        List<String> alive = system.members(leader).stream()
                 .filter(Member::isAlive)
                 .map(Member::name)
                 .toList();
         return system.gossiping().stream()
-                .filter(node -> !alive.contains(node.name()) || !system.answers(node))
+                .filter(node -> !alive.contains(node.name()) || !reached.contains(node) || !system.answers(node))
                 .toList();
     }
 
-    /** All three steps. */
+    /**
+     * Checks that no member is {@link #away}; only warns if the operation is {@linkplain Operations#forced forced}.
+     *
+     * @throws EnvironmentUnusableException if one is
+     */
+    public void requireAllMembers() {
+        List<NodeSpec> away = away();
+        if (!away.isEmpty()) {
+            cluster.operations()
+                    .refuse(
+                            system.agent().title() + " is away on " + String.join(", ", Readiness.names(away))
+                                    + ", and cannot come back without the new key.",
+                            "Heal the cluster first: nonet heal --wait --name " + cluster.name()
+                                    + ". A member that has missed an earlier key needs nonet node replace.");
+        }
+    }
+
+    /** All three steps, by the rules of {@link Operations}. It is refused while a member is {@link #away}. */
     public void run() {
-        install();
-        use();
-        removeOthers();
+        String agent = system.agent().label();
+        cluster.operations()
+                .run(
+                        UnfinishedOperation.of("rotate gossip", List.of(system.agent().title()), List.of("--agent", agent)),
+                        this::requireAllMembers,
+                        () -> {
+                            install();
+                            use();
+                            removeOthers();
+                        });
     }
 
     /** Lets all members accept the new key. They still send with the old one. */

@@ -1,6 +1,7 @@
 package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
+import io.nonet.cluster.Quorum.Absence;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
@@ -21,13 +22,14 @@ import java.util.stream.Stream;
 /**
  * Adds, removes, replaces and wipes the nodes of a running cluster. Links, certificates, tokens and {@link Cluster#topology} follow. Each
  * method returns once the node's agents answer; wait for {@link Cluster#readiness} before the next change, since a new server has no vote
- * at first. While faults are active, call them inside {@code Chaos.following}.
+ * at first. While faults are active, call them inside {@code Chaos.following}. The rules of {@link Operations} hold.
  *
  * <p>A {@link TopologyException} or an {@link EnvironmentUnusableException} that refuses a change comes before anything was changed.
  */
 public final class NodeChanges {
     private final Cluster cluster;
     private final Procedure procedure;
+    private final Operations operations;
 
     /** Which address a node has after {@link #replace}. */
     public enum Address {
@@ -46,6 +48,7 @@ public final class NodeChanges {
     private NodeChanges(Cluster cluster) {
         this.cluster = cluster;
         this.procedure = new Procedure(cluster);
+        this.operations = cluster.operations();
     }
 
     public static NodeChanges on(Cluster cluster) {
@@ -70,16 +73,19 @@ public final class NodeChanges {
 
     /**
      * Adds a node with the roles, settings, versions and configuration files of another, and the next number in its name. Returns it. If an
-     * earlier call was interrupted before its node had a machine, this finishes that one.
+     * earlier call was interrupted, this finishes that one.
      */
     public NodeSpec add(NodeSpec like) {
         Topology topology = cluster.topology();
+        List<String> begun = operations.unfinished().stream()
+                .filter(one -> one.arguments().contains("add"))
+                .flatMap(one -> one.subjects().stream())
+                .toList();
         Optional<NodeSpec> unfinished = topology.nodes().stream()
-                .filter(node ->
-                        cluster.findMachine(node).isEmpty() && node.runs().equals(like.runs()))
+                .filter(node -> (cluster.findMachine(node).isEmpty() || begun.contains(node.name())) && node.runs().equals(like.runs()))
                 .findFirst();
         if (unfinished.isPresent()) {
-            replace(unfinished.get(), Address.SAME, Data.NONE);
+            operations.asOne(adding(unfinished.get(), like), () -> replace(unfinished.get(), Address.SAME, Data.NONE));
             return unfinished.get();
         }
         NodeSpec node = new NodeSpec(nextName(topology, like), like.runs(), like.client());
@@ -101,9 +107,19 @@ public final class NodeChanges {
         Addresses addresses = rewiring.addressesBefore.withNewAddress(node);
         provisioner().check(after, node);
         List<MachineFile> own = userFiles(like);
-        rewiring.apply(after, addresses, node);
-        create(node, addresses, rewiring, own);
+        Topology grown = after;
+        operations.run(adding(node, like), () -> {}, () -> {
+            rewiring.apply(grown, addresses, node);
+            create(node, addresses, rewiring, own);
+        });
         return node;
+    }
+
+    private UnfinishedOperation adding(NodeSpec node, NodeSpec like) {
+        // A pattern that is no node of the cluster stands for its role.
+        boolean isModel = cluster.topology().nodes().contains(like) && !like.equals(node);
+        return UnfinishedOperation.of(
+                "node add", List.of(node.name()), List.of(isModel ? like.name() : like.role().label()));
     }
 
     /** One that no node has ever had: gossip remembers a name and its address for a while. */
@@ -127,8 +143,13 @@ public final class NodeChanges {
         requireRemovable(List.of(node));
         Topology after = without(List.of(node));
         Rewiring rewiring = rewiring();
-        depart(node, Address.NEW, Data.NONE);
+        operations.run(
+                UnfinishedOperation.of("node remove", List.of(node.name()), List.of(node.name())),
+                () -> operations.requireQuorumWithout(List.of(node), Absence.LEAVE),
+                () -> {
+                    depart(node, Address.NEW, Data.NONE);
         rewiring.apply(after, rewiring.addressesBefore.without(node), node);
+                });
     }
 
     /** Throws what {@link #remove} would for one of these, if it removed them one after the other. */
@@ -171,14 +192,31 @@ public final class NodeChanges {
                 address == Address.NEW ? rewiring.addressesBefore.withNewAddress(node) : rewiring.addressesBefore;
         provisioner().check(topology, node);
         List<MachineFile> own = userFiles(node);
-        depart(node, address, data);
+        List<String> arguments = new ArrayList<>(List.of(node.name()));
         if (address == Address.NEW) {
-            rewiring.apply(topology, addresses, node);
+            arguments.add("--new-address");
         }
-        if (data == Data.NONE) {
-            create(node, addresses, rewiring, own);
-            return;
+        if (data == Data.KEPT) {
+            arguments.add("--keep-data");
         }
+        Absence absence = data == Data.KEPT && address == Address.SAME ? Absence.RESTART : Absence.LEAVE;
+        operations.run(
+                UnfinishedOperation.of("node replace", List.of(node.name()), arguments),
+                () -> operations.requireQuorumWithout(List.of(node), absence),
+                () -> {
+                    depart(node, address, data);
+        if (address == Address.NEW) {
+                        rewiring.apply(topology, addresses, node);
+                    }
+                    if (data == Data.NONE) {
+                        create(node, addresses, rewiring, own);
+                    } else {
+                        startWithOldDisk(node, addresses, rewiring);
+                    }
+                });
+    }
+
+    private void startWithOldDisk(NodeSpec node, Addresses addresses, Rewiring rewiring) {
         procedure.step("start " + node.name() + " with its old disk at " + addresses.of(node), () -> {
             Machine machine = provisioner().move(cluster.name(), node);
             cluster.recordMachine(node, Optional.of(machine));
@@ -197,6 +235,14 @@ public final class NodeChanges {
         List<AgentSystem> emptied = cluster.systems().stream()
                 .filter(system -> nodes.containsAll(system.servers()))
                 .toList();
+        List<String> names = nodes.stream().map(NodeSpec::name).toList();
+        operations.run(
+                UnfinishedOperation.of("node wipe", names, names).harmless(emptied.isEmpty()),
+                () -> operations.requireQuorumWithout(nodes, Absence.WIPE),
+                () -> wipe(nodes, machines, emptied));
+    }
+
+    private void wipe(List<NodeSpec> nodes, List<Machine> machines, List<AgentSystem> emptied) {
         cluster.askServersOtherThan(nodes.get(0));
         // A start without the agents ends all tasks and their mounts.
         procedure.step(
@@ -232,17 +278,16 @@ public final class NodeChanges {
             }
             // They would take up to a minute to notice that the servers do not know them.
             system.agents().stream()
-                    .filter(node -> !nodes.contains(node) && system.answers(node))
+                    .filter(node -> !nodes.contains(node) && system.canRestart(node))
                     .forEach(system::restart);
         }
         awaitAgents(nodes);
+        nodes.forEach(node -> new Departure(cluster, node).rejoinNomad());
     }
 
     private void depart(NodeSpec node, Address address, Data data) {
         Departure departure = new Departure(cluster, node);
-        if (data == Data.NONE || address == Address.NEW) {
-            departure.requireQuorumWithout();
-        }
+        
         cluster.askServersOtherThan(node);
         if (data == Data.NONE) {
             departure.drain();
@@ -274,6 +319,7 @@ public final class NodeChanges {
                         node, Optional.of(provisioner().create(topology, node, addresses.of(node), files))));
         record(node, Optional.empty(), Observation.State.STARTING);
         awaitAgents(List.of(node));
+        new Departure(cluster, node).rejoinNomad();
     }
 
     private void awaitAgents(List<NodeSpec> nodes) {

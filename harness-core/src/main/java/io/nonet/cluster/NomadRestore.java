@@ -5,7 +5,9 @@ import io.nonet.client.ApiException;
 import io.nonet.client.Json;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
+import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.client.nomad.Services;
 import io.nonet.cluster.Snapshots.ForeignJobs;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -116,12 +118,15 @@ final class NomadRestore {
     /** One that came back later would have no keys, and would schedule. */
     void requireAllServers() {
         for (NodeSpec server : nomad.servers()) {
-            if (!nomad.answers(server)) {
+            if (!nomad.answers(server) || (nomad.selfDeclaredLeader().isPresent() && !Reach.hasLeader(cluster, nomad, server))) {
                 throw new EnvironmentUnusableException(
-                        "Nomad on " + server.name() + " does not answer, and a restore needs all servers.",
+                        "Nomad on " + server.name() + " does not answer or is cut off, and a restore needs all servers.",
                         "Heal the cluster, or remove or replace that node.");
             }
         }
+        cluster.operations()
+                .requireRestartable(
+                        nomad, cluster.topology().nomadClients().stream().filter(nomad::answers).toList());
     }
 
     /** @param restore the agent's own command */
@@ -145,6 +150,7 @@ final class NomadRestore {
                 stopJobs(client);
             }
             purgeOtherClients(client);
+            removeOtherServices(client);
             // A client never starts an allocation again that has run and ended, although the snapshot calls it running.
             procedure.retry("replace the allocations that have ended since the snapshot", () -> running(client)
                     .forEach((id, node) -> {
@@ -218,6 +224,19 @@ final class NomadRestore {
                         node -> client.nodes().purge(node.id())));
     }
 
+    /** Nomad deletes the services of a client that goes down, but not those of one that is purged. */
+    private void removeOtherServices(NomadClient client) {
+        procedure.retry("remove the services of these clients", () -> {
+            Set<String> clients = client.nodes().list().stream().map(NodeStub::id).collect(Collectors.toSet());
+            client.inNamespace("*").services().names().forEach((namespace, names) -> {
+                Services services = client.inNamespace(namespace).services();
+                Parallel.forEach(Snapshots.PARALLEL, names, name -> services.instances(name).stream()
+                        .filter(instance -> !clients.contains(instance.nodeId()))
+                        .forEach(instance -> services.delete(name, instance.id())));
+            });
+        });
+    }
+
     /** A server reads its keystore only when it starts. */
     private void giveKeys() {
         for (NodeSpec server : nomad.inRollingOrder(nomad.servers())) {
@@ -236,7 +255,7 @@ final class NomadRestore {
                 nomad.restart(server);
             } catch (NotReadyException e) {
                 missing.forEach(key -> shell.unrecorded("rm " + key.path()));
-                nomad.restart(server);
+                nomad.restartAnyway(server);
                 throw e;
             }
         }

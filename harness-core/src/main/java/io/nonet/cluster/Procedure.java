@@ -96,7 +96,7 @@ record Procedure(Cluster cluster) {
         }
     }
 
-    /** Returns what waits until the cluster is as ready as now. That does nothing if agents are missing now, or there is no leader. */
+    /** Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes of the servers that work. */
     Runnable recovery() {
         boolean isWhole = cluster.directory().activeFaults().isEmpty()
                 && cluster.systems().stream()
@@ -104,7 +104,7 @@ record Procedure(Cluster cluster) {
                                 && !Parallel.map(system.agents(), system::answers)
                                         .contains(false));
         if (!isWhole) {
-            return () -> {};
+            return cluster.operations()::awaitVotes;
         }
         Readiness asBefore = cluster.readiness().despiteLastingProblems();
         return () -> step("wait until the cluster is ready", () -> asBefore.recover(TO_BE_READY));

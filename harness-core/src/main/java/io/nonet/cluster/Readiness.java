@@ -302,7 +302,8 @@ public final class Readiness {
                 && now - recordedAt > RECORD_INTERVAL.toNanos()) {
             recordedProblems = lastProblems;
             recordedAt = now;
-            lastProblems.forEach(this::log);
+            // Advice for a problem that lasts belongs in the failure at the end of the wait.
+            lastProblems.forEach(problem -> log(problem.replaceFirst("\\. If this lasts, .*", "")));
         }
     }
 

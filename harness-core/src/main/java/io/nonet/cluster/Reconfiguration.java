@@ -7,6 +7,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
+import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Gives running agents a configuration file. They read it after all others, and it replaces an earlier file of the same name.
+ *
+ * <p>The rules of {@link Operations} hold.
  *
  * <p>Example: {@code Reconfiguration.on(cluster, file).restart(cluster.topology().nomadClients())}.
  */
@@ -75,7 +78,7 @@ public final class Reconfiguration {
                 .flatMap(one -> one.keysThatNeedRestart().stream())
                 .distinct()
                 .toList();
-        apply(nodes, this::reloadOrStart, () -> {});
+        apply(nodes, false);
         return keys;
     }
 
@@ -86,21 +89,47 @@ public final class Reconfiguration {
      * @throws TopologyException as {@link #reload} does
      */
     public void restart(List<NodeSpec> nodes) {
-        apply(nodes, system::restart, procedure.recovery());
+        apply(nodes, true);
     }
 
-    private void apply(List<NodeSpec> nodes, Consumer<NodeSpec> activate, Runnable recover) {
+    private void apply(List<NodeSpec> nodes, boolean restarts) {
         List<NodeSpec> inOrder = system.inRollingOrder(nodes);
         if (inOrder.size() < nodes.stream().distinct().count()) {
             throw new TopologyException(
                     file.name(), "nodes that run " + file.agent().title(), "others, too");
         }
-        Parallel.byItem(inOrder, this::refusal)
+        List<String> names = inOrder.stream().map(NodeSpec::name).toList();
+        List<String> arguments = new ArrayList<>(names);
+        // The command may be repeated in another folder.
+        File source = new File(file.name());
+        arguments.add(source.isFile() ? source.getAbsolutePath() : file.name());
+        arguments.add("--agent=" + file.agent().label());
+        if (restarts) {
+            arguments.add("--restart");
+        }
+        UnfinishedOperation operation =
+                UnfinishedOperation.of("configure", names, arguments).harmless(source.isFile());
+        cluster.operations().run(operation, () -> requirePossible(inOrder, restarts), () -> change(inOrder, restarts, operation));
+    }
+
+    private void requirePossible(List<NodeSpec> nodes, boolean restarts) {
+        cluster.operations()
+                .requireRestartable(
+                        system, nodes.stream().filter(node -> restarts || !system.answers(node)).toList());
+        Parallel.byItem(nodes, this::refusal)
                 .forEach((node, refusal) -> refusal.ifPresent(words -> {
                     throw refused(node, words);
                 }));
+        }
+
+    private void change(List<NodeSpec> inOrder, boolean restarts, UnfinishedOperation operation) {
+        Consumer<NodeSpec> activate = restarts ? system::restartAnyway : this::reloadOrStart;
+        Runnable recover = restarts ? procedure.recovery() : () -> {};
         List<NodeSpec> changed = new ArrayList<>();
         for (NodeSpec node : inOrder) {
+            if (restarts && !changed.isEmpty()) {
+                cluster.operations().requireRestartable(system, List.of(node));
+            }
             NodeShell shell = cluster.shell(node);
             shell.asCommand(
                     "write " + folder + "/" + name,
@@ -112,6 +141,7 @@ public final class Reconfiguration {
                 recover.run();
             } catch (NotReadyException | ClientException e) {
                 undo(changed, activate, recover);
+                cluster.operations().end(operation);
                 throw refused(
                         node,
                         e instanceof NotReadyException late
@@ -157,7 +187,7 @@ public final class Reconfiguration {
     private void reloadOrStart(NodeSpec node) {
         NodeShell shell = cluster.shell(node);
         if (!system.answers(node)) {
-            system.restart(node);
+            system.restartAnyway(node);
         } else if (file.agent() == Agent.CONSUL) {
             shell.asCommand("consul reload", () -> cluster.consul(node).agent().reload());
         } else {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ public final class Snapshots {
      * @param files at most one of each system, with any name
      * @param keystore a copy of that folder of a Nomad server
      * @throws TopologyException if a file is no snapshot, is not whole, or is of a newer version; nothing was changed
-     * @throws EnvironmentUnusableException if a system has no leader, or a Nomad server does not answer; nothing was changed
+     * @throws EnvironmentUnusableException if a system has no leader, a Nomad agent cannot be restarted, or {@link Operations} refuses it; nothing was changed
      */
     public void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs) {
         NomadRestore nomad = new NomadRestore(cluster, keystore);
@@ -155,17 +156,28 @@ public final class Snapshots {
             }
             requireNotNewer(snapshot);
         }
-        if (snapshots.containsKey(Agent.NOMAD)) {
-            nomad.requireAllServers();
+        List<String> arguments = new ArrayList<>();
+        files.forEach(path -> arguments.add(path.toAbsolutePath().toString()));
+        keystore.ifPresent(path -> arguments.add("--keystore=" + path.toAbsolutePath()));
+        if (jobs == ForeignJobs.STARTED) {
+            arguments.add("--start-jobs");
         }
+        UnfinishedOperation operation = UnfinishedOperation.of(
+                        "snapshot restore", snapshots.keySet().stream().map(Agent::title).toList(), arguments)
+                .harmless(false);
         Map<Agent, NodeSpec> holders = new EnumMap<>(Agent.class);
-        try {
+        Runnable checks = () -> {
+            if (snapshots.containsKey(Agent.NOMAD)) {
+                nomad.requireAllServers();
+            }
             snapshots.forEach((agent, snapshot) -> {
                 NodeSpec leader = procedure.leader(new AgentSystem(cluster, agent));
                 holders.put(agent, leader);
                 uploadAndCheck(snapshot, leader);
             });
-            holders.forEach((agent, holder) -> {
+        };
+        try {
+            cluster.operations().run(operation, checks, () -> holders.forEach((agent, holder) -> {
                 Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
                 if (agent == Agent.CONSUL) {
                     restore.run();
@@ -173,7 +185,7 @@ public final class Snapshots {
                 } else {
                     nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
                 }
-            });
+            }));
         } finally {
             holders.forEach((agent, holder) -> NodeCopy.on(cluster, holder).remove(onNode(agent)));
         }
@@ -251,7 +263,7 @@ public final class Snapshots {
         });
         // They would take up to a minute to register again.
         for (NodeSpec node : consul.inRollingOrder(consul.agents())) {
-            if (!known.contains(node.name()) && consul.answers(node)) {
+            if (!known.contains(node.name()) && consul.canRestart(node)) {
                 consul.restart(node);
             }
         }

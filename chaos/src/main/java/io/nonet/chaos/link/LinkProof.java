@@ -6,6 +6,7 @@ import io.nonet.chaos.link.Probe.Result;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.observe.Timeline;
+import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
 import io.nonet.topology.Topology;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,11 +66,27 @@ public final class LinkProof {
     /** The probes whose result no other fault may change. */
     private final List<Probe> undisturbed;
 
+    /** How many probes are left out, because they need a broken agent or machine. */
+    private final int dead;
+
     /** @param others the other active faults */
     public LinkProof(Cluster cluster, LinkFault fault, Collection<LinkFault> others) {
+        this(cluster, fault, others, Set.of());
+    }
+
+    /**
+     * A proof that leaves out the links which cannot work anyway.
+     *
+     * @param others the other active network faults
+     * @param broken the services that other faults break, such as {@code consul-0/consul}; {@code consul-0/link} stands for a whole machine
+     */
+    public LinkProof(Cluster cluster, LinkFault fault, Collection<LinkFault> others, Set<String> broken) {
         this.cluster = requireNonNull(cluster, "cluster");
         this.fault = requireNonNull(fault, "fault");
         this.evidence = evidence(cluster.topology(), fault);
+        int all = evidence.size();
+        evidence.keySet().removeIf(probe -> needsAny(probe, broken));
+        this.dead = all - evidence.size();
         this.visible = evidence.keySet().stream()
                 .filter(probe -> others.stream().noneMatch(other -> other.hides(fault.effect(), probe)))
                 .toList();
@@ -78,6 +96,20 @@ public final class LinkProof {
         this.undisturbed = evidence.keySet().stream()
                 .filter(probe -> others.stream().noneMatch(other -> other.hits(probe)))
                 .toList();
+    }
+
+    /** The other node's packet filter answers datagrams, even if its agents are down. */
+    private static boolean needsAny(Probe probe, Set<String> broken) {
+        Link link = probe.link();
+        // The name of a port begins with that of its service, such as CONSUL_RPC.
+        String service = link.port().name().replaceFirst("_.*", "").toLowerCase(Locale.ROOT);
+        return broken.contains(link.from() + "/link")
+                || broken.contains(link.to().name() + "/link")
+                || (probe.tcp() && broken.contains(link.to().name() + "/" + service));
+    }
+
+    private String deadLinks() {
+        return dead == 0 ? "" : "; " + dead + " not tried, because other faults break their agents or machines";
     }
 
     /** The probes that show a fault, each with the result that it must have while the fault is active. Empty if nothing shows it. */
@@ -136,7 +168,8 @@ public final class LinkProof {
                         : tcp + " TCP and " + (conclusive.size() - tcp) + " UDP probes")
                 + ": " + fault.effect()
                 + (shared == 0 ? "" : "; " + shared + " probes show it, and other faults that do the same")
-                + (hidden == 0 ? "" : "; not verified on " + hidden + " links that other faults cut");
+                + (hidden == 0 ? "" : "; not verified on " + hidden + " links that other faults cut")
+                + deadLinks();
     }
 
     private void requireVisible() {
@@ -144,8 +177,9 @@ public final class LinkProof {
             throw new LinkException(
                     fault.partition().description(),
                     "the effect of " + fault.effect()
-                            + " cannot be verified, because other faults cut all its links or drop packets on them. Heal them"
-                            + " first.",
+                            + " cannot be verified, because other faults "
+                            + (evidence.isEmpty() ? "break the agents or machines of all its links" : "cut all its links or drop packets on them")
+                            + ". Heal them first.",
                     null);
         }
     }
@@ -184,7 +218,8 @@ public final class LinkProof {
                         : possible.size() + " probes work as before")
                 + (skipped == 0
                         ? ""
-                        : "; " + skipped + " not tried, because these machines are off: " + String.join(", ", off));
+                        : "; " + skipped + " not tried, because these machines are off: " + String.join(", ", off))
+                + deadLinks();
     }
 
     /** Waits until all probes show working links; returns how long the slowest answer took. */

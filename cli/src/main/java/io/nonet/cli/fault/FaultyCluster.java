@@ -15,6 +15,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Readiness;
 import io.nonet.observe.Observation;
@@ -87,7 +88,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     }
 
     /**
-     * Checks that a cluster has no faults before a test: they would be blamed on what is tested.
+     * Checks that a cluster has no faults and no unfinished operations before a test: they would be blamed on what is tested.
      *
      * @throws EnvironmentUnusableException if it has some
      */
@@ -98,6 +99,11 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
                     "Cluster " + cluster.name() + " already has active faults: " + String.join(", ", active) + ".",
                     "Heal them: ./nonet heal" + ClusterCommand.nameOption(cluster.name()) + ".");
         }
+        cluster.operations().unfinished().stream().findFirst().ifPresent(operation -> {
+            throw new EnvironmentUnusableException(
+                    "An operation on cluster " + cluster.name() + " is unfinished: " + operation + ".",
+                    "Finish it first: ./" + operation.commandLine(cluster.name()) + ".");
+        });
     }
 
     /**
@@ -328,9 +334,27 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         awaitReady("");
     }
 
-    /** The same, by other checks. */
-    public void awaitReady(Readiness readiness) {
-        awaitReady("", readiness);
+    /**
+     * Waits after an operation, which may leave clients drained. If faults or machines that are off keep the cluster from being ready, says
+     * so, and waits only for the servers that work.
+     *
+     * @param wasForced then a leader may be lost for good, for which there is no need to wait as long
+     */
+    public void awaitAsReadyAsPossible(boolean wasForced) {
+        List<String> off = cluster.topology().nodes().stream()
+                .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())
+                .map(NodeSpec::name)
+                .toList();
+        if (!off.isEmpty() || !chaos.active().isEmpty()) {
+            cluster.operations().awaitVotes();
+        } else if (wasForced) {
+            cluster.operations().awaitLeaders();
+        }
+        if (off.isEmpty()) {
+            awaitReady("", cluster.readiness().despiteDrains());
+        } else {
+            say("Off: " + String.join(", ", off) + ". Not waiting until the cluster is ready.");
+        }
     }
 
     private void awaitReady(String indent) {

@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
         name = "heal",
         header = "Heal faults.",
         description = "Heals one fault, or all. Healing all also restores every machine, service, disk and link"
-                + " that does not work as it should, even if no known fault caused it. Safe to repeat.",
+                + " that does not work as it should, even if no known fault caused it, and finishes"
+                + " operations that were interrupted. Safe to repeat.",
         footer = {"  ./nonet heal", "  ./nonet heal f2", "  ./nonet heal --wait"})
 public final class HealCommand extends ClusterCommand {
     @Parameters(
@@ -27,16 +28,21 @@ public final class HealCommand extends ClusterCommand {
                     + " lost each other. Does not wait while other faults are active.")
     private boolean wait;
 
+    private final Healer.Commands commands;
+
+    public HealCommand(Healer.Commands commands) {
+        this.commands = commands;
+    }
+
     @Override
     public Integer call() {
-        FaultyCluster faulty = FaultyCluster.find(context, name());
-        if (id == null) {
-            faulty.healAll();
-        } else {
-            faulty.heal(id);
+        if (id != null) {
+            FaultyCluster.find(context, name()).heal(id);
+        } else if (!new Healer(context, name(), commands).run()) {
+            return ExitCode.FAILED;
         }
         if (wait) {
-            faulty.awaitReady();
+            FaultyCluster.find(context, name()).awaitReady();
         }
         return ExitCode.OK;
     }

@@ -18,6 +18,7 @@ import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -75,7 +77,7 @@ public final class ServiceCommands {
             name = "restart",
             header = "Restart an agent gracefully, or a machine.",
             description = "Stops a service of a node gracefully (SIGTERM) and starts it again. SERVICE machine cuts the"
-                    + " power of the whole node and starts it again.",
+                    + " power of the whole node and starts it again. Refuses if the other servers have no quorum meanwhile.",
             footer = {
                 "  ./nonet restart nomad-server-1",
                 "  ./nonet restart nomad-client-0 dockerd",
@@ -88,14 +90,23 @@ public final class ServiceCommands {
         @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = OR_MACHINE)
         private @Nullable String service;
 
+        @Mixin
+        private Force force = new Force();
+
         @Override
         public Integer call() {
             FaultyCluster cluster = FaultyCluster.find(context, name());
-            List<Fault> restarts = cluster.nodes(node).stream()
-                    .map(target -> serviceOrMachine(target, service, Action.RESTART))
-                    .toList();
-            restarts.forEach(restart -> restart.check(cluster.cluster().topology()));
-            restarts.forEach(cluster::injectRestart);
+            Topology topology = cluster.cluster().topology();
+            List<NodeSpec> targets = cluster.nodes(node);
+            targets.forEach(target -> serviceOrMachine(target, service, Action.RESTART).check(topology));
+            for (NodeSpec target : targets) {
+                Fault restart = serviceOrMachine(target, service, Action.RESTART);
+                List<Service> services =
+                        restart instanceof ProcessFault process ? List.of(process.service()) : List.of(Service.values());
+                force.run(cluster.cluster(), () -> cluster.cluster()
+                        .operations()
+                        .restarting(topology.node(target.name()), services, () -> cluster.injectRestart(restart)));
+            }
             return ExitCode.OK;
         }
     }

@@ -4,6 +4,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.Healer;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Lease;
@@ -72,6 +73,12 @@ public final class PowerCommands {
             },
             footer = {"  ./nonet start", "  ./nonet start --name other"})
     public static final class Start extends ClusterCommand {
+        private final Healer.Commands commands;
+
+        public Start(Healer.Commands commands) {
+            this.commands = commands;
+        }
+
         @Override
         public Integer call() {
             String name = name();
@@ -84,9 +91,9 @@ public final class PowerCommands {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);
             }
-            FaultyCluster faulty = FaultyCluster.find(context, name);
-            faulty.healAll();
-            faulty.awaitReady();
+            if (new Healer(context, name, commands).run()) {
+                FaultyCluster.find(context, name).awaitReady();
+            }
             ClusterStatus status = ClusterStatus.of(context, name);
             UpCommand.statusAndNextSteps(status, now, context.isOnDigitalOcean(name))
                     .forEach(terminal::print);

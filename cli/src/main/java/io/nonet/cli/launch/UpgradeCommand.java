@@ -1,14 +1,18 @@
 package io.nonet.cli.launch;
 
+import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.Force;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.SoleUse;
+import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -32,6 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -65,6 +70,9 @@ public final class UpgradeCommand extends ClusterCommand {
 
     @Option(names = "--nomad", paramLabel = "VERSION", description = "The new version of Nomad.")
     private @Nullable String nomad;
+
+    @Mixin
+    private Force force = new Force();
 
     @Override
     public Integer call() {
@@ -141,23 +149,53 @@ public final class UpgradeCommand extends ClusterCommand {
     private void upgrade(Cluster cluster, Topology target) {
         SoleUse use = SoleUse.begin(cluster.directory());
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
-            cluster.readiness().recover(READY_BEFORE);
-            for (AgentSystem system : cluster.systems()) {
-                Agent agent = system.agent();
-                List<NodeSpec> left = new ArrayList<>(system.agents());
-                // Asks the agents, too: if an upgrade was killed, the recorded version may not run yet.
-                left.removeIf(node -> version(cluster.topology(), node, agent).equals(version(target, node, agent))
-                        && system.runsVersion(node, version(target, node, agent)));
-                while (!left.isEmpty()) {
-                    NodeSpec node = next(agent, left, system::leader);
-                    upgrade(cluster, node, system, target, handler);
-                    left.remove(node);
-                }
-            }
+            force.run(cluster, () -> cluster.operations().asOne(operation(cluster.topology()), () -> {
+                requireReady(cluster);
+                cluster.systems().forEach(system -> upgrade(cluster, system, target, handler));
+            }));
+            cluster.operations().awaitLeaders();
         } finally {
             use.close();
         }
         terminal.print("Cluster " + cluster.name() + " runs " + HumanText.versions(cluster.topology()) + ".");
+    }
+
+    private UnfinishedOperation operation(Topology topology) {
+        List<String> subjects = new ArrayList<>();
+        List<String> arguments = new ArrayList<>(nodes);
+        versions().forEach((agent, version) -> {
+            chosenNodes(topology).stream()
+                    .filter(node -> node.runs(agent))
+                    .forEach(node -> subjects.add(node.name() + "/" + agent.label()));
+            arguments.addAll(List.of("--" + agent.label(), version));
+        });
+        return UnfinishedOperation.of("upgrade", subjects, arguments);
+    }
+
+    private void requireReady(Cluster cluster) {
+        if (force.isGiven()) {
+            return;
+        }
+        List<String> faults = cluster.directory().activeFaults();
+        if (!faults.isEmpty() && !cluster.readiness().problems().isEmpty()) {
+            throw new EnvironmentUnusableException(
+                    "Cluster " + name() + " is not ready, and has active faults: " + String.join(", ", faults) + ".",
+                    "Heal them first: ./nonet heal --wait" + nameOption(name()) + ". To go on anyway, add --force.");
+        }
+        cluster.readiness().recover(READY_BEFORE);
+    }
+
+    private void upgrade(Cluster cluster, AgentSystem system, Topology target, InterruptHandler handler) {
+        Agent agent = system.agent();
+        List<NodeSpec> left = new ArrayList<>(system.agents());
+        // Asks the agents, too: if an upgrade was killed, the recorded version may not run yet.
+        left.removeIf(node -> version(cluster.topology(), node, agent).equals(version(target, node, agent))
+                && (!system.answers(node) || system.runsVersion(node, version(target, node, agent))));
+        while (!left.isEmpty()) {
+            NodeSpec node = force.isGiven() ? system.inRollingOrder(left).get(0) : next(agent, left, system::leader);
+            upgrade(cluster, node, system, target, handler);
+            left.remove(node);
+        }
     }
 
     private static String version(Topology topology, NodeSpec node, Agent agent) {
@@ -180,12 +218,17 @@ public final class UpgradeCommand extends ClusterCommand {
         Agent agent = system.agent();
         String version = version(target, node, agent);
         terminal.say("nonet: %s: upgrading %s from %s to %s ..."
-                .formatted(node.name(), agent.title(), system.version(node), version));
+                .formatted(node.name(), agent.title(), system.answers(node) ? system.version(node) : version(cluster.topology(), node, agent), version));
         long start = cluster.timeline().nanos();
         handler.step(() -> {
             cluster.upgrade(node, agent, version);
             return node;
         });
+        if (force.isGiven()) {
+            new FaultyCluster(context, cluster, Chaos.on(cluster)).awaitAsReadyAsPossible(true);
+            terminal.print(node.name() + ": " + agent.title() + " " + version);
+            return;
+        }
         cluster.readiness().recover(FaultyCluster.RECOVERY_LIMIT);
         terminal.print("%s: %s %s, ready again after %s"
                 .formatted(

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet configure nomad-client-0 volumes.hcl --restart",
             "  ./nonet configure nomad-client debug.hcl --agent consul"
         })
-public final class ConfigureCommand extends OperatorCommand {
+public final class ConfigureCommand extends ChangeCommand {
     @Parameters(
             arity = "2..*",
             paramLabel = "NODE|ROLE... FILE",
@@ -66,7 +66,7 @@ public final class ConfigureCommand extends OperatorCommand {
     }
 
     @Override
-    void run(Cluster cluster, InterruptHandler handler) {
+    void change(Cluster cluster, InterruptHandler handler) {
         List<NodeSpec> nodes = nodes(cluster, words.subList(0, words.size() - 1));
         Agent chosen = agent == null ? guess(cluster, nodes) : agent;
         List<NodeSpec> without =

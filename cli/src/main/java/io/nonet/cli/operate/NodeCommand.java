@@ -5,10 +5,14 @@ import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
+import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,13 +39,42 @@ public final class NodeCommand extends CliCommand {
     }
 
     /** A change that Ctrl-C does not cut short, and that faults follow. */
-    private abstract static class Change extends OperatorCommand {
-        final void change(
+    private abstract static class Change extends ChangeCommand {
+        final void step(
                 Cluster cluster, InterruptHandler handler, List<NodeSpec> nodes, Consumer<NodeChanges> change) {
             handler.step(() -> {
                 Chaos.on(cluster).following(nodes, () -> change.accept(NodeChanges.on(cluster)));
                 return nodes;
             });
+        }
+
+        /**
+         * Changes nodes one by one, as one operation. The one that an interrupt has left half done comes first.
+         *
+         * @param done nodes that an interrupted run of the command has finished, although it could not record that
+         */
+        final void each(
+                Cluster cluster, String command, List<String> options, List<NodeSpec> nodes, List<String> done, Consumer<NodeSpec> change) {
+            List<String> open = unfinishedNodes(cluster);
+            List<NodeSpec> inOrder = nodes.stream()
+                    .sorted(Comparator.comparing(node -> !open.contains(node.name())))
+                    .toList();
+            List<String> names = inOrder.stream().map(NodeSpec::name).toList();
+            UnfinishedOperation whole = UnfinishedOperation.of(
+                    command,
+                    Stream.concat(names.stream(), done.stream()).toList(),
+                    Stream.concat(names.stream(), options.stream()).toList());
+            cluster.operations().asOne(whole, () -> inOrder.forEach(node -> {
+                change.accept(node);
+                awaitReady(cluster);
+            }));
+        }
+
+        static List<String> unfinishedNodes(Cluster cluster) {
+            return cluster.operations().unfinished().stream()
+                    .filter(operation -> operation.arguments().get(0).equals("node"))
+                    .flatMap(operation -> operation.subjects().stream())
+                    .toList();
         }
 
         final String withAddress(Cluster cluster, NodeSpec node) {
@@ -63,8 +96,8 @@ public final class NodeCommand extends CliCommand {
         private String like = "";
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
-            change(cluster, handler, List.of(), changes -> {
+        void change(Cluster cluster, InterruptHandler handler) {
+            step(cluster, handler, List.of(), changes -> {
                 NodeSpec added = role(like)
                         .map(changes::add)
                         .orElseGet(() -> changes.add(cluster.topology().node(like)));
@@ -86,14 +119,23 @@ public final class NodeCommand extends CliCommand {
         private List<String> words = new ArrayList<>();
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
-            List<NodeSpec> nodes = nodes(cluster, words);
+        void change(Cluster cluster, InterruptHandler handler) {
+            List<String> done = unfinishedNodes(cluster).isEmpty() ? List.of() : removedEarlier(cluster.topology());
+            List<NodeSpec> nodes = nodes(cluster, words.stream().filter(word -> !done.contains(word)).toList());
             NodeChanges.on(cluster).requireRemovable(nodes);
-            for (NodeSpec node : nodes) {
-                change(cluster, handler, List.of(node), changes -> changes.remove(node));
+            each(cluster, "node remove", List.of(), nodes, done, node -> {
+                step(cluster, handler, List.of(node), changes -> changes.remove(node));
                 terminal.print("Removed " + node.name() + ".");
-                awaitReady(cluster);
-            }
+            });
+        }
+
+        private List<String> removedEarlier(Topology topology) {
+            return topology.earlierNodes().stream()
+                    .flatMap(List::stream)
+                    .filter(node -> !topology.nodes().contains(node))
+                    .map(NodeSpec::name)
+                    .filter(words::contains)
+                    .toList();
         }
     }
 
@@ -119,17 +161,18 @@ public final class NodeCommand extends CliCommand {
         private boolean keepData;
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             NodeChanges.Address address = newAddress ? NodeChanges.Address.NEW : NodeChanges.Address.SAME;
             NodeChanges.Data data = keepData ? NodeChanges.Data.KEPT : NodeChanges.Data.NONE;
             List<NodeSpec> nodes = nodes(cluster, words);
             nodes.forEach(node -> NodeChanges.on(cluster).requireReplaceable(node, data));
-            for (NodeSpec node : nodes) {
-                change(cluster, handler, List.of(node), changes -> changes.replace(node, address, data));
+            List<String> options =
+                    Stream.of("--new-address", "--keep-data").filter(this::isGiven).toList();
+            each(cluster, "node replace", options, nodes, List.of(), node -> {
+                step(cluster, handler, List.of(node), changes -> changes.replace(node, address, data));
                 terminal.print("Replaced " + withAddress(cluster, node) + ", " + (keepData ? "with" : "without")
                         + " its data.");
-                awaitReady(cluster);
-            }
+            });
         }
     }
 
@@ -145,9 +188,9 @@ public final class NodeCommand extends CliCommand {
         private List<String> words = new ArrayList<>();
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             List<NodeSpec> nodes = nodes(cluster, words);
-            change(cluster, handler, nodes, changes -> changes.wipe(nodes));
+            step(cluster, handler, nodes, changes -> changes.wipe(nodes));
             terminal.print("Wiped " + names(nodes) + ".");
             awaitReady(cluster);
         }

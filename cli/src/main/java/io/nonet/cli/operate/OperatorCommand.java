@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 
 /** A command that changes a running cluster. It prints each step, and has the cluster to itself meanwhile. */
 abstract class OperatorCommand extends ClusterCommand {
+    private int exitCode = ExitCode.OK;
+
     @Override
     public final Integer call() {
         checkArguments();
@@ -41,19 +43,25 @@ abstract class OperatorCommand extends ClusterCommand {
             }
         });
         SoleUse use = SoleUse.begin(cluster.directory());
-        try (InterruptHandler handler = new InterruptHandler(this::interrupted)) {
+        try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
             run(cluster, handler);
         } catch (NotReadyException e) {
             if (e.problems().stream().anyMatch(problem -> problem.contains(" has no leader"))) {
                 terminal.say(
-                        "nonet: servers that have lost their quorum, or all their addresses at once, need a peers.json:"
+                        "nonet: if healing does not help: servers that have lost their quorum, or all their addresses at once, need a peers.json:"
                                 + " see \"A lost quorum\" in docs/operations.md");
             }
             throw e;
         } finally {
             use.close();
         }
-        return ExitCode.OK;
+        return exitCode;
+    }
+
+    /** Says what the command has left broken; it then ends without success. */
+    final void leftBroken(String what) {
+        terminal.say("nonet: " + what);
+        exitCode = ExitCode.FAILED;
     }
 
     /** Refuses what is wrong whatever the cluster is like. */
@@ -62,10 +70,12 @@ abstract class OperatorCommand extends ClusterCommand {
     /** @param handler its steps are finished even after Ctrl-C */
     abstract void run(Cluster cluster, InterruptHandler handler);
 
-    private void interrupted(InterruptHandler handler) {
+    private void interrupted(InterruptHandler handler, Cluster cluster) {
         terminal.say("nonet: interrupted; if a machine is being changed, that is finished first");
         handler.awaitStep();
-        terminal.say("  To do the rest: " + typedCommandLine());
+        cluster.operations()
+                .unfinished()
+                .forEach(operation -> terminal.say("  To do the rest: ./" + operation.commandLine(name())));
     }
 
     /** The nodes that these words mean: names, roles, {@code leader:consul} or {@code leader:nomad}. */
@@ -95,19 +105,7 @@ abstract class OperatorCommand extends ClusterCommand {
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
 
-    /** Does not wait if something else keeps the cluster from being ready, and says so. */
-    final void awaitReady(Cluster cluster) {
-        List<NodeSpec> off = cluster.topology().nodes().stream()
-                .filter(node -> cluster.findMachine(node).filter(Machine::isUp).isEmpty())
-                .toList();
-        if (off.isEmpty()) {
-            faulty(cluster).awaitReady(cluster.readiness().despiteDrains());
-        } else {
-            terminal.say("Off: " + names(off) + ". Not waiting until the cluster is ready.");
-        }
-    }
-
-    private FaultyCluster faulty(Cluster cluster) {
+    final FaultyCluster faulty(Cluster cluster) {
         return new FaultyCluster(context, cluster, Chaos.on(cluster));
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.cli.operate;
 
+
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
@@ -8,13 +9,16 @@ import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.GossipRotation;
+import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.pki.ClusterSecrets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,37 +46,35 @@ public final class RotateCommand extends CliCommand {
             header = "Replace the gossip keys.",
             description =
                     "Installs a new key on all members, lets them use it, and removes all others. Refuses while a member is away,"
-                            + " since it could not come back.",
+                            + " since it could not come back. After --force it needs nonet node replace, without --keep-data.",
             footer = {"  ./nonet rotate gossip", "  ./nonet rotate gossip --agent consul --force"})
-    static final class Gossip extends OperatorCommand {
+    static final class Gossip extends ChangeCommand {
         @Option(names = "--agent", paramLabel = "AGENT", description = "consul or nomad. Default: both.")
         private @Nullable Agent agent;
 
-        @Option(
-                names = "--force",
-                description =
-                        "Go on without the members that are away. nonet node replace brings them back, but not with --keep-data: the old key is part of that.")
-        private boolean force;
-
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             List<AgentSystem> systems = agent == null
                     ? cluster.systems()
                     : List.of(agent == Agent.CONSUL ? cluster.consulSystem() : cluster.nomadSystem());
-            for (AgentSystem system : systems) {
-                List<NodeSpec> away = GossipRotation.on(cluster, system).away();
-                String words = system.agent().title() + " is away on " + names(away)
-                        + ", and cannot come back without the new key.";
-                if (!away.isEmpty() && !force) {
-                    throw new EnvironmentUnusableException(
-                            words,
-                            "Heal the cluster first, or add --force to see what happens. A member that has missed an earlier key needs nonet node replace.");
+            Set<NodeSpec> away = new LinkedHashSet<>();
+            UnfinishedOperation whole = UnfinishedOperation.of(
+                    "rotate gossip",
+                    systems.stream().map(system -> system.agent().title()).toList(),
+                    agent == null ? List.of() : List.of("--agent", agent.label()));
+            cluster.operations().asOne(whole, () -> {
+                // Before the first key changes.
+                systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system).requireAllMembers());
+                for (AgentSystem system : systems) {
+                    GossipRotation rotation = GossipRotation.on(cluster, system);
+                    rotation.run();
+                    terminal.print(system.agent().title() + " has a new gossip key.");
+                    away.addAll(rotation.away());
                 }
-                warn(away.isEmpty() ? List.of() : List.of(words));
-            }
-            for (AgentSystem system : systems) {
-                GossipRotation.on(cluster, system).run();
-                terminal.print(system.agent().title() + " has a new gossip key.");
+            });
+            if (!away.isEmpty()) {
+                leftBroken("these nodes have missed the new key, and cannot come back: " + names(List.copyOf(away))
+                        + ".\n  What to do: give them new machines with nonet node replace, without --keep-data.");
             }
         }
     }
@@ -88,7 +90,7 @@ public final class RotateCommand extends CliCommand {
                 "  ./nonet rotate certificates nomad-client-0 --lifetime 30s",
                 "  ./nonet rotate certificates nomad-client-0 --reload"
             })
-    static final class Certificates extends OperatorCommand {
+    static final class Certificates extends ChangeCommand {
         @Parameters(arity = "0..*", paramLabel = "NODE", description = "Names of nodes, or roles. Default: all nodes.")
         private List<String> words = new ArrayList<>();
 
@@ -112,7 +114,7 @@ public final class RotateCommand extends CliCommand {
         }
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             List<NodeSpec> nodes = words.isEmpty() ? cluster.topology().nodes() : nodes(cluster, words);
             CertificateRotation.on(cluster)
                     .renew(
@@ -131,9 +133,9 @@ public final class RotateCommand extends CliCommand {
                     "Lets all nodes trust a new authority, gives them and you its certificates, and removes the old one. The cluster"
                             + " then lasts for three more days. Needs no key of the old authority. Tasks keep running.",
             footer = {"  ./nonet rotate ca"})
-    static final class Ca extends OperatorCommand {
+    static final class Ca extends ChangeCommand {
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             CertificateRotation.on(cluster).replaceAuthority(ClusterSecrets.DEFAULT_LIFETIME);
             terminal.print("Cluster " + name() + " has a new certificate authority.");
             terminal.say("Shells with nonet env have it already. For a browser, run nonet ui again.");

@@ -74,7 +74,7 @@ public final class SnapshotCommand extends CliCommand {
                 "  ./nonet snapshot restore production.snap --keystore keystore",
                 "  ./nonet snapshot restore backup --name other --start-jobs"
             })
-    static final class Restore extends OperatorCommand {
+    static final class Restore extends ChangeCommand {
         @Parameters(
                 arity = "1..2",
                 paramLabel = "PATH",
@@ -99,7 +99,7 @@ public final class SnapshotCommand extends CliCommand {
         }
 
         @Override
-        void run(Cluster cluster, InterruptHandler handler) {
+        void change(Cluster cluster, InterruptHandler handler) {
             Snapshots.ForeignJobs jobs = startJobs ? Snapshots.ForeignJobs.STARTED : Snapshots.ForeignJobs.STOPPED;
             if (Files.isDirectory(paths.get(0))) {
                 Snapshots.on(cluster).restore(paths.get(0), jobs);

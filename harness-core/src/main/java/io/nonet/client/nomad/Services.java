@@ -19,6 +19,11 @@ public final class Services {
         return api.get("/v1/service/{service}", service).send().listOf(Instance.class);
     }
 
+    /** Deletes the registration of an instance. */
+    public void delete(String service, String id) {
+        api.delete("/v1/service/{service}/{id}", service, id).send();
+    }
+
     /** An instance of a service. */
     public record Instance(String id, String nodeId, String allocId, String address, int port) {}
 

@@ -66,7 +66,7 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
         try (Drill drill = new Drill(cluster, story)) {
             NodeSpec away = clients().get(2);
             Injection killed = takeAway(away);
-            GossipRotation.on(cluster, cluster.consulSystem()).run();
+            cluster.operations().forced(GossipRotation.on(cluster, cluster.consulSystem())::run);
             step("start the agent again", killed::heal);
             drill.missed(
                     GOAL,

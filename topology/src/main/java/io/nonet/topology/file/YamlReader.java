@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -39,6 +41,11 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 final class YamlReader {
     static final String TOPOLOGY = "topology";
     private static final int LONGEST_TEXT = 100_000;
+
+    /** A value in quotes, as group 1; or white space that is no indentation: it follows something, or ends its line. */
+    private static final Pattern QUOTED_OR_SEPARATION = Pattern.compile(
+            "(?<![^\\s\\[{,])(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+')|(?<=\\S)[ \\t]++|^[ \\t]++(?=#|$)", Pattern.MULTILINE);
+
     private static final String YAML = "YAML";
     /** The texts that mean null in YAML. */
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
@@ -55,7 +62,28 @@ final class YamlReader {
                     Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
         }
         requirePrintable(text);
-        events = new Parse(LoadSettings.builder().build()).parseString(text).iterator();
+        events = parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text).iterator();
+    }
+
+    private static Iterable<Event> parse(String text) {
+        return new Parse(LoadSettings.builder().build()).parseString(text);
+    }
+
+    private static boolean parses(String text) {
+        try {
+            parse(text).forEach(event -> {});
+            return true;
+        } catch (YamlEngineException e) {
+            return false;
+        }
+    }
+
+    /** YAML allows tabs wherever spaces separate, but the parser takes them all for indentation. Lines and columns stay as they are. */
+    private static String withoutSeparatingTabs(String text) {
+        return QUOTED_OR_SEPARATION
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? found.group().replace('\t', ' ') : found.group()));
     }
 
     /** Reads the whole text, which is one mapping of these keys. */

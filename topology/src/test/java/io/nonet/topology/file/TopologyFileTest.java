@@ -265,6 +265,24 @@ class TopologyFileTest {
     }
 
     @Test
+    void tabsSeparateAsSpacesDo() {
+        String yaml = """
+                name:~x~# it's a comment
+                ~
+                ~# another
+                drivers:~[~exec,~docker~]~
+                layout~:~~three
+                groups:
+                  east:~
+                    runs:
+                      -~nomad-client
+                    meta:~{rack:~"a: b"}
+                """;
+
+        assertThat(parse(yaml.replace('~', '\t'))).isEqualTo(parse(yaml.replace('~', ' ')));
+    }
+
+    @Test
     void explainsAMissingSpaceInItsOwnLine() {
         assertRefused(
                 "name: x\nnomad-clients:1\n",

@@ -1,0 +1,314 @@
+package io.nonet.cluster;
+
+import io.nonet.cluster.Quorum.Absence;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The rules for all that changes a running cluster: {@link NodeChanges}, {@link Reconfiguration}, {@link CertificateRotation}, {@link
+ * GossipRotation}, {@link Snapshots#restore}, {@link Cluster#upgrade} and {@link AgentSystem#restart}.
+ *
+ * <ul>
+ *   <li>An operation is refused if it would cost Consul or Nomad its quorum, would restart an agent that has a fault, or if another one is
+ *       unfinished. It then throws an {@link EnvironmentUnusableException}, and has changed nothing. {@link #forced} overrules this.
+ *   <li>From its first change to its last, it is recorded in the cluster's folder. So all processes see it as {@link #unfinished} if it
+ *       fails or is killed, until it is run again.
+ *   <li>It throws a {@link NotReadyException} if a system that had a leader has none afterwards, unless it was forced.
+ * </ul>
+ *
+ * <p>Run one operation at a time. Example: {@code cluster.operations().forced(() -> NodeChanges.on(cluster).wipe(servers))}.
+ */
+public final class Operations {
+    /** A server that has just come back gets its vote after 10 s, at the next of autopilot's checks, which are 10 s apart. */
+    private static final Duration FOR_A_VOTE = Duration.ofSeconds(25);
+
+    private final Cluster cluster;
+    private final Procedure procedure;
+    private volatile boolean isForced;
+
+    /** The operation that all others are part of for now. */
+    private volatile Optional<UnfinishedOperation> whole = Optional.empty();
+
+    private volatile boolean hasBegun;
+
+    Operations(Cluster cluster) {
+        this.cluster = cluster;
+        this.procedure = new Procedure(cluster);
+    }
+
+    /** The operations that have begun and not ended, oldest first; also one that is running now. */
+    public List<UnfinishedOperation> unfinished() {
+        return cluster.directory().readUnfinished();
+    }
+
+    /** Runs operations that would be refused otherwise. Each reason is recorded as a warning. */
+    public void forced(Runnable operations) {
+        boolean before = isForced;
+        isForced = true;
+        try {
+            operations.run();
+        } finally {
+            isForced = before;
+        }
+    }
+
+    
+
+    /**
+     * Runs several operations as one: from the first change on, the whole counts as unfinished in place of its parts. Within another call,
+     * this only runs them.
+     */
+    public void asOne(UnfinishedOperation operation, Runnable parts) {
+        if (whole.isPresent()) {
+            parts.run();
+            return;
+        }
+        for (UnfinishedOperation other : unfinished()) {
+            if (!operation.continues(other)) {
+                refuse(
+                        "An operation on cluster " + cluster.name() + " is unfinished: " + other + ".",
+                        "Finish it first: " + other.commandLine(cluster.name()) + ". If that is not possible, delete "
+                                + cluster.directory().unfinished() + ".");
+            }
+        }
+        whole = Optional.of(operation);
+        try {
+            parts.run();
+            end(operation);
+        } finally {
+            whole = Optional.empty();
+            if (hasBegun) {
+                hasBegun = false;
+                cluster.directory()
+                        .writeUnfinished(unfinished().stream()
+                                .map(UnfinishedOperation::abandoned)
+                                .toList());
+            }
+        }
+    }
+
+    /**
+     * Runs an operation by the rules of this class.
+     *
+     * @param checks throw if it is refused; they change nothing
+     */
+    void run(UnfinishedOperation operation, Runnable checks, Runnable changes) {
+        boolean isPart = whole.isPresent();
+        List<AgentSystem> led = new ArrayList<>();
+        asOne(operation, () -> {
+            checks.run();
+            if (!isPart && !isForced) {
+                led.addAll(cluster.systems().stream().filter(this::isLed).toList());
+            }
+            begin();
+            changes.run();
+            end(operation);
+        });
+        requireLeaders(led);
+    }
+
+    private void begin() {
+        if (hasBegun) {
+            return;
+        }
+        UnfinishedOperation operation = whole.orElseThrow().running(isForced);
+        List<UnfinishedOperation> all = new ArrayList<>(without(operation));
+        all.add(operation);
+        cluster.directory().writeUnfinished(all);
+        hasBegun = true;
+    }
+
+    /** Records that nothing is left to do for the subjects of an operation. */
+    void end(UnfinishedOperation operation) {
+        cluster.directory().writeUnfinished(without(operation));
+    }
+
+    private List<UnfinishedOperation> without(UnfinishedOperation done) {
+        return unfinished().stream().flatMap(one -> one.after(done).stream()).toList();
+    }
+
+    /**
+     * Runs a restart of these services of a node that is done in another way, such as a fault. It is not recorded, and unfinished
+     * operations do not keep it from running: it may be needed to finish them.
+     *
+     * @throws EnvironmentUnusableException if a system with three or more servers would lose its quorum meanwhile, or an agent could not
+     *     start because of a fault
+     * @throws NotReadyException if a system that had a leader has none afterwards
+     */
+    public void restarting(NodeSpec node, List<Service> services, Runnable restart) {
+        List<AgentSystem> led = new ArrayList<>();
+        for (AgentSystem system : cluster.systems()) {
+            if (services.contains(system.service()) && node.runs(system.agent())) {
+                if (!services.contains(Service.CONSUL)) {
+                    faultThatBlocks(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
+                }
+                requireQuorum(system, List.of(List.of(node)), Absence.RESTART);
+                if (system.servers().contains(node) && isLed(system)) {
+                    led.add(system);
+                }
+            }
+        }
+        restart.run();
+        requireLeaders(led);
+    }
+
+    /** Checks that the agents on these nodes can be restarted, one after the other. */
+    void requireRestartable(AgentSystem system, List<NodeSpec> nodes) {
+        for (NodeSpec node : nodes) {
+            faultAgainstRestart(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
+        }
+        requireQuorum(system, nodes.stream().map(List::of).toList(), Absence.RESTART);
+    }
+
+    /** A fault that the restart of an agent would end, or that keeps the agent from starting. */
+    Optional<RecordedFault> faultAgainstRestart(NodeSpec node, Agent agent) {
+        return cluster.directory().readFaults().stream()
+                .filter(fault -> fault.breaks(node, Service.of(agent)))
+                .findFirst()
+                .or(() -> faultThatBlocks(node, agent));
+    }
+
+    /** A Nomad client starts only once its Consul agent and its Docker engine answer. */
+    private Optional<RecordedFault> faultThatBlocks(NodeSpec node, Agent agent) {
+        return cluster.directory().readFaults().stream()
+                .filter(fault -> agent == Agent.NOMAD
+                        && node.is(Role.NOMAD_CLIENT)
+                        && fault.type().equals("process")
+                        && (fault.breaks(node, Service.CONSUL) || fault.breaks(node, Service.DOCKERD)))
+                .findFirst();
+    }
+
+    private void refuseFor(RecordedFault fault, NodeSpec node, AgentSystem system) {
+        refuse(
+                "%s on %s cannot be restarted while fault %s is active there: %s."
+                        .formatted(
+                                system.agent().title(),
+                                node.name(),
+                                fault.id(),
+                                fault.breaks(node, system.service())
+                                        ? "that would end the fault"
+                                        : "a client starts only once its Consul agent and its Docker engine answer"),
+                "Heal it first: nonet heal " + fault.id() + " --name " + cluster.name() + ".");
+    }
+
+    /** Checks that both systems can do without these nodes at the same time. */
+    void requireQuorumWithout(List<NodeSpec> nodes, Absence absence) {
+        cluster.systems().forEach(system -> requireQuorum(system, List.of(nodes), absence));
+    }
+
+    /** @param turns the nodes that are away together, for each turn */
+    private void requireQuorum(AgentSystem system, List<List<NodeSpec>> turns, Absence absence) {
+        if (turns.stream().allMatch(turn -> Collections.disjoint(turn, system.servers()))
+                || (absence == Absence.RESTART && system.servers().size() < 3)) {
+            return;
+        }
+        Supplier<Optional<String>> loss = () -> {
+            Quorum quorum = Quorum.of(cluster, system);
+            return turns.stream()
+                    .flatMap(turn -> quorum.lossBy(Readiness.names(turn), absence).stream())
+                    .findFirst();
+        };
+        boolean hasFaults = !cluster.directory().activeFaults().isEmpty();
+        Optional<String> found = loss.get();
+        // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
+        if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && isAnyServerLate(system)) {
+            found = procedure.lastProblem(FOR_A_VOTE, loss, () -> false);
+        }
+        found.ifPresent(problem -> refuse(
+                problem + activeFaults(),
+                hasFaults
+                        ? "Heal the cluster first: nonet heal --wait --name " + cluster.name() + "."
+                        : "Name fewer servers at once, or first heal, replace or remove those that are down. For a lost"
+                                + " quorum see docs/operations.md."));
+    }
+
+    private boolean isAnyServerLate(AgentSystem system) {
+        return !Quorum.of(cluster, system).isWhole();
+    }
+
+    /** Throws, or only warns if the operation is forced. */
+    void refuse(String problem, String remedy) {
+        if (!isForced) {
+            throw new EnvironmentUnusableException(problem, remedy + " To go on anyway, add --force.");
+        }
+        procedure.warn(problem);
+    }
+
+    /**
+     * Waits until the cluster works as far as its faults allow: each system has a leader, and the servers that reach it have votes.
+     *
+     * @throws NotReadyException if a system has no leader; a server without a vote is only recorded as a warning
+     */
+    public void awaitLeaders() {
+        requireLeaders(cluster.systems());
+        awaitVotes();
+    }
+
+    /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
+    public void awaitVotes() {
+        for (AgentSystem system : cluster.systems()) {
+            procedure
+                    .lastProblem(stretched(FOR_A_VOTE), () -> missingVote(system), () -> false)
+                    .ifPresent(procedure::warn);
+        }
+    }
+
+    private Optional<String> missingVote(AgentSystem system) {
+        Quorum quorum = Quorum.of(cluster, system);
+        if (!quorum.holds()) {
+            return Optional.empty();
+        }
+        return system.selfDeclaredLeader()
+                .map(leader -> quorum.servers().stream()
+                        .filter(server -> quorum.connects(leader.name(), server)
+                                && !quorum.voters().contains(server))
+                        .findFirst()
+                        .map(server -> server + " has no vote in " + quorum.system() + " yet." + activeFaults()))
+                .orElse(Optional.of(quorum.system() + " has no leader yet." + activeFaults()));
+    }
+
+    private void requireLeaders(List<AgentSystem> systems) {
+        if (systems.isEmpty()) {
+            return;
+        }
+        // A server may have to start first. An election takes up to 2 s times the multiplier, and may fail once or twice.
+        Duration limit = stretched(Duration.ofSeconds(20L + 6L * cluster.topology().raftMultiplier()));
+        procedure
+                .lastProblem(
+                        limit,
+                        () -> systems.stream()
+                                .filter(system -> !isLed(system))
+                                .map(system -> system.agent().title() + " has no leader.")
+                                .reduce((one, other) -> one + " " + other),
+                        () -> false)
+                .ifPresent(problem -> {
+                    throw new NotReadyException(cluster.name(), limit, List.of(problem + activeFaults()));
+                });
+    }
+
+    /** A leader that was just cut off still calls itself one. A fault may also hide the leader from this host. */
+    private boolean isLed(AgentSystem system) {
+        if (cluster.directory().activeFaults().isEmpty()) {
+            return system.selfDeclaredLeader().isPresent();
+        }
+        return system.isLeaderKnown() && Quorum.of(cluster, system).holds();
+    }
+
+    private Duration stretched(Duration limit) {
+        return cluster.machines().get(0).hostSpeed().stretch(limit);
+    }
+
+    private String activeFaults() {
+        List<String> ids = cluster.directory().activeFaults();
+        return ids.isEmpty()
+                ? ""
+                : " Active faults: " + String.join(", ", ids) + "; see nonet faults --name " + cluster.name() + ".";
+    }
+}

@@ -1,0 +1,49 @@
+package io.nonet.cluster;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Port;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds out which agents a node can reach now. It connects as its own agents do, so network faults affect it. */
+final class Reach {
+    /** Twice the longest latency that random faults add to a request and its answer. */
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    private Reach() {}
+
+    /** Those of these nodes that answer on a port, in their order; none if the first node's machine is off or gone. */
+    static List<NodeSpec> from(Cluster cluster, NodeSpec node, List<NodeSpec> others, Port port) {
+        Map<String, NodeSpec> probes = new LinkedHashMap<>();
+        for (NodeSpec other : others) {
+            cluster.findMachine(other)
+                    .ifPresent(machine -> probes.put("tcp:" + machine.address() + ":" + port.number() + ":0", other));
+        }
+        // Gossip closes a connection that begins with TLS. So does a link whose agent is down.
+        String answer = port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? " closed " : " data ";
+        try {
+            Machine machine = cluster.machine(node);
+            Duration limit = machine.hostSpeed().stretch(ANSWER);
+            List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", "" + limit.toMillis()));
+            command.addAll(probes.keySet());
+            String printed = machine.exec(limit.plusSeconds(10), command).stdout();
+            probes.keySet().removeIf(probe -> !printed.contains(probe + answer));
+            return List.copyOf(probes.values());
+        } catch (MachineException e) {
+            return List.of();
+        }
+    }
+
+    /** Whether a system has a leader, and a node reaches it. Asks the node only while faults are active. */
+    static boolean hasLeader(Cluster cluster, AgentSystem system, NodeSpec node) {
+        Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
+        return system.selfDeclaredLeader()
+                .filter(leader -> cluster.directory().activeFaults().isEmpty()
+                        || !from(cluster, node, List.of(leader), port).isEmpty())
+                .isPresent();
+    }
+}
