@@ -1,14 +1,19 @@
 package io.nonet.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nonet.chaos.SeededRandom;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.Terminal;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +55,7 @@ class RandomOperationsIT {
     private Path folder;
 
     @AfterEach
-    void down() throws Exception {
+    void down() {
         assertThat(nonet("down")).isZero();
     }
 
@@ -57,7 +63,7 @@ class RandomOperationsIT {
     void healMakesTheClusterReadyWithAllAcknowledgedWrites() throws Exception {
         Files.writeString(folder.resolve("cluster.yaml"), TOPOLOGY);
         Files.writeString(folder.resolve("level.hcl"), "log_level = \"info\"");
-        assertThat(nonet("up --config cluster.yaml")).as(this::told).isZero();
+        assertThat(nonet("up --config ./cluster.yaml")).as(this::told).isZero();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES; seed++) {
             story.clear();
             note("seed " + seed);
@@ -87,16 +93,19 @@ class RandomOperationsIT {
         }
     }
 
-    private void operate(String operation, AcknowledgedWrites writes) throws Exception {
+    private void operate(String operation, AcknowledgedWrites writes) {
         boolean worked = writes.workWithin(FOR_WRITES);
+        boolean isWhole = isWhole();
         boolean restores = operation.startsWith("snapshot restore");
         writes.pause(restores);
-        int exitCode = restores ? nonet("snapshot save saved --force") : ExitCode.OK;
+        int exitCode = restores ? nonet("snapshot save ./saved --force") : ExitCode.OK;
         if (exitCode == ExitCode.OK) {
             exitCode = nonet(operation);
         }
         writes.pause(false);
-        if (worked) {
+        if (isWhole) {
+            assertThat(exitCode).as(this::told).isZero();
+        } else if (worked) {
             assertThat(exitCode).as(this::told).isIn(ExitCode.OK, ExitCode.UNUSABLE);
         } else {
             assertThat(exitCode).as(this::told).isIn(ExitCode.OK, ExitCode.UNUSABLE, ExitCode.FAILED);
@@ -109,16 +118,26 @@ class RandomOperationsIT {
         }
     }
 
+    /** Whether nothing is there that could justify a refusal. */
+    private boolean isWhole() {
+        Cluster cluster = cluster();
+        return cluster.directory().activeFaults().isEmpty() && cluster.operations().unfinished().isEmpty();
+    }
+
     /** Sends SIGKILL this long after the operation has begun to change the cluster. */
     private void kill(String operation, Duration after) throws Exception {
         Path record = folder.resolve(".nonet/" + name + "/unfinished.json");
-        TestingCommand command = start(operation);
+        boolean isWhole = isWhole();
+        TestingCommand command = TestingCommand.start(folder, words(operation));
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> Files.exists(record) || !command.process().isAlive());
         boolean hasEnded = command.process().waitFor(after.toMillis(), TimeUnit.MILLISECONDS);
         command.process().destroyForcibly().waitFor();
         note(operation + ": " + (hasEnded ? "exit code " + command.exitCode() : "killed after " + after.toMillis() + " ms"));
-        story.add(command.said().indent(4));
+        note(command.said().indent(4).stripTrailing());
+        if (hasEnded && isWhole) {
+            assertThat(command.exitCode()).as(this::told).isZero();
+        }
         if (Files.exists(record)) {
             assertThat(nonet("status")).as(this::told).isEqualTo(ExitCode.FAILED);
             assertThat(story.get(story.size() - 1)).contains("unfinished: " + operation.split(" ", -1)[0]);
@@ -149,17 +168,23 @@ class RandomOperationsIT {
                 .toList();
         String node = random.oneOf(random.between(0, 1) == 0 || faulty.isEmpty() ? nodes : faulty);
         String agent = random.oneOf(List.of("consul", "nomad"));
+        // The cluster keeps at least three servers and one other client.
+        List<String> surplus = topology.nomadServers().size() > 3
+                ? names(topology.nomadServers())
+                : names(topology.nodes().stream().filter(one -> !one.is(Role.NOMAD_SERVER)).toList());
+        String resize = nodes.size() > 4
+                ? "node remove " + (surplus.contains(node) ? node : random.oneOf(surplus))
+                : "node add " + random.oneOf(nodes);
         List<String> operations = new ArrayList<>(List.of(
-                nodes.size() > 4 ? "node remove " + node : "node add " + random.oneOf(nodes),
-                nodes.size() > 4 ? "node remove " + node : "node add nomad-client",
+                resize, resize,
                 "node replace " + node + random.oneOf(List.of("", " --keep-data")),
                 "node replace " + node + " --new-address" + random.oneOf(List.of("", " --keep-data")),
                 "node wipe " + node,
-                "configure " + node + " level.hcl --agent " + agent + random.oneOf(List.of("", " --restart")),
+                "configure " + node + " ./level.hcl --agent " + agent + random.oneOf(List.of("", " --restart")),
                 "rotate " + random.oneOf(List.of("gossip", "ca", "certificates " + node))));
         if (isFinished) {
             operations.add("restart " + node + " " + random.oneOf(List.of(agent, "machine")));
-            operations.add("snapshot restore saved");
+            operations.add("snapshot restore ./saved");
         }
         return random.oneOf(operations);
     }
@@ -172,22 +197,24 @@ class RandomOperationsIT {
         return context.open(name);
     }
 
-    /** Returns its exit code. */
-    private int nonet(String line) throws Exception {
+    /** Returns its exit code. It runs in this process, which saves the start of a JVM. */
+    private int nonet(String line) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(printed, true, UTF_8);
+        CliContext own = new CliContext(
+                new Terminal(stream, stream, false, false), context.clock(), folder, context.environment(), context.engine());
         long start = context.clock().millis();
-        TestingCommand command = start(line);
-        try {
-            command.process().waitFor(10, TimeUnit.MINUTES);
-        } finally {
-            command.end();
-        }
-        note(line + ": exit code " + command.exitCode() + " after " + (context.clock().millis() - start) / 1000 + " s");
-        story.add((command.said() + Files.readString(command.output())).indent(4));
-        return command.exitCode();
+        int exitCode = new Main(own, false).run(words(line));
+        note(line + ": exit code " + exitCode + " after " + (context.clock().millis() - start) / 1000 + " s");
+        note(printed.toString(UTF_8).indent(4).stripTrailing());
+        return exitCode;
     }
 
-    private TestingCommand start(String line) throws Exception {
-        return TestingCommand.start(folder, (line + " --name " + name).split(" ", -1));
+    /** A word that begins with a dot is a file in the test's folder. */
+    private String[] words(String line) {
+        return Stream.of((line + " --name " + name).split(" ", -1))
+                .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word)
+                .toArray(String[]::new);
     }
 
     private void note(String line) {

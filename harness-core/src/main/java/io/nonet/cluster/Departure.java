@@ -35,7 +35,7 @@ record Departure(Cluster cluster, NodeSpec node) {
     /** Moves a client's tasks to others, for up to 30 s. */
     void drain() {
         AgentSystem nomad = cluster.nomadSystem();
-        if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reach.hasLeader(cluster, nomad, node)) {
+        if (node.is(Role.NOMAD_CLIENT) && nomad.answers(node) && Reachability.hasLeader(cluster, nomad, node)) {
             nomad.selfDeclaredLeader().ifPresent(leader -> cluster.nomad(leader)
                     .nodes()
                     .current(node.name())
@@ -96,7 +96,7 @@ record Departure(Cluster cluster, NodeSpec node) {
         return system.gossiping().contains(node)
                 && !system.servers().equals(List.of(node))
                 && system.canRestart(node)
-                && Reach.hasLeader(cluster, system, node);
+                && Reachability.hasLeader(cluster, system, node);
     }
 
     /** Does nothing if the machine is off or gone. */

@@ -37,7 +37,7 @@ public final class GossipRotation {
     public List<NodeSpec> away() {
         NodeSpec leader = procedure.leader(system);
         // Gossip takes up to a minute to notice a partition.
-        List<NodeSpec> reached = Reach.from(
+        List<NodeSpec> reached = Reachability.from(
                 cluster, leader, system.gossiping(), system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
         List<String> alive = system.members(leader).stream()
                 .filter(Member::isAlive)

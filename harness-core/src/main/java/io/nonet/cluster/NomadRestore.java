@@ -118,7 +118,7 @@ final class NomadRestore {
     /** One that came back later would have no keys, and would schedule. */
     void requireAllServers() {
         for (NodeSpec server : nomad.servers()) {
-            if (!nomad.answers(server) || (nomad.selfDeclaredLeader().isPresent() && !Reach.hasLeader(cluster, nomad, server))) {
+            if (!nomad.answers(server) || (nomad.selfDeclaredLeader().isPresent() && !Reachability.hasLeader(cluster, nomad, server))) {
                 throw new EnvironmentUnusableException(
                         "Nomad on " + server.name() + " does not answer or is cut off, and a restore needs all servers.",
                         "Heal the cluster, or remove or replace that node.");

@@ -40,7 +40,7 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
                 .filter(server -> faults.stream().noneMatch(fault -> fault.breaks(server, system.service())))
                 .toList();
         Map<String, Set<String>> reached = new HashMap<>();
-        Parallel.byItem(sound, server -> Readiness.names(Reach.from(cluster, server, sound, port)))
+        Parallel.byItem(sound, server -> Readiness.names(Reachability.from(cluster, server, sound, port)))
                 .forEach((server, others) -> {
                     if (others.contains(server.name())) {
                         reached.put(server.name(), others);

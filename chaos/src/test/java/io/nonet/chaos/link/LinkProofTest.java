@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.chaos.TestingCluster;
 import io.nonet.chaos.TestingMachine;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ class LinkProofTest {
     /** Its connections are probed too, because the cut affects the answers on them. */
     private TestingMachine other;
 
+    private Cluster cluster;
     private LinkProof proof;
 
     @BeforeEach
@@ -33,7 +36,8 @@ class LinkProofTest {
         TestingCluster testing = TestingCluster.in(folder);
         machine = testing.machine("consul-0");
         other = testing.machine("consul-1");
-        proof = new LinkProof(testing.cluster(), CUT, List.of());
+        cluster = testing.cluster();
+        proof = new LinkProof(cluster, CUT, List.of());
     }
 
     @Test
@@ -77,6 +81,23 @@ class LinkProofTest {
                 .hasMessageContaining("the fault has no effect; tried for 10 s: ")
                 .hasMessageContaining("consul-0>consul-1:8300/tcp: answered after 5.0 ms");
         assertThat(machine.commands()).hasSize(2);
+    }
+
+    @Test
+    void linksToABrokenAgentAreLeftOut() {
+        probesReturn("silent 500.0", "0 answered");
+        LinkProof beside = new LinkProof(cluster, CUT, List.of(), Set.of("consul-1/consul"));
+
+        assertThat(beside.awaitEffect(HostSpeed.USUAL)).contains("1 UDP", "not tried");
+        assertThat(machine.commands()).noneMatch(command -> command.contains("tcp:"));
+    }
+
+    @Test
+    void aFaultOfAMachineThatIsOffIsRefusedWithoutProbes() {
+        LinkProof beside = new LinkProof(cluster, CUT, List.of(), Set.of("consul-1/link"));
+
+        assertThatThrownBy(beside::answersBefore).isInstanceOf(LinkException.class);
+        assertThat(machine.commands()).isEmpty();
     }
 
     /** How long a cut must be silent, in milliseconds, if all links gave this answer before it. */

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds out which agents a node can reach now. It connects as its own agents do, so network faults affect it. */
-final class Reach {
+final class Reachability {
     /** Twice the longest latency that random faults add to a request and its answer. */
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    private Reach() {}
+    private Reachability() {}
 
     /** Those of these nodes that answer on a port, in their order; none if the first node's machine is off or gone. */
     static List<NodeSpec> from(Cluster cluster, NodeSpec node, List<NodeSpec> others, Port port) {
@@ -23,15 +23,15 @@ final class Reach {
             cluster.findMachine(other)
                     .ifPresent(machine -> probes.put("tcp:" + machine.address() + ":" + port.number() + ":0", other));
         }
-        // Gossip closes a connection that begins with TLS. So does a link whose agent is down.
-        String answer = port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? " closed " : " data ";
+        // A link closes the connection if its agent is down, but so may gossip, which does not understand TLS.
+        List<String> answers = port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
         try {
             Machine machine = cluster.machine(node);
             Duration limit = machine.hostSpeed().stretch(ANSWER);
             List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", "" + limit.toMillis()));
             command.addAll(probes.keySet());
             String printed = machine.exec(limit.plusSeconds(10), command).stdout();
-            probes.keySet().removeIf(probe -> !printed.contains(probe + answer));
+            probes.keySet().removeIf(probe -> answers.stream().noneMatch(answer -> printed.contains(probe + answer)));
             return List.copyOf(probes.values());
         } catch (MachineException e) {
             return List.of();
