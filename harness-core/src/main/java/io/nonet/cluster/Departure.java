@@ -82,7 +82,9 @@ record Departure(Cluster cluster, NodeSpec node) {
         if (!node.is(Role.NOMAD_SERVER)) {
             return;
         }
+        String address = cluster.machine(node).address();
         Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
+                .filter(leader -> member(nomad, leader).filter(one -> one.isAlive() && one.address().equals(address)).isPresent())
                 .filter(leader -> nomad.configuration(leader).servers().stream().noneMatch(peer -> isOf(peer, node)))
                 .map(leader -> "not in Raft");
         if (new Procedure(cluster).lastProblem(TO_BE_ADDED, missing, () -> false).isPresent() && canLeave(nomad)) {

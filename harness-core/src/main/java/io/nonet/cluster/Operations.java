@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -105,7 +106,8 @@ public final class Operations {
         asOne(operation, () -> {
             checks.run();
             if (!isPart && !isForced) {
-                led.addAll(cluster.systems().stream().filter(this::isLed).toList());
+                led.addAll(cluster.systems());
+                led.removeAll(leaderless(led));
             }
             begin();
             changes.run();
@@ -200,7 +202,7 @@ public final class Operations {
 
     /** Checks that both systems can do without these nodes at the same time. */
     void requireQuorumWithout(List<NodeSpec> nodes, Absence absence) {
-        cluster.systems().forEach(system -> requireQuorum(system, List.of(nodes), absence));
+        Parallel.forEach(cluster.systems(), system -> requireQuorum(system, List.of(nodes), absence));
     }
 
     /** @param turns the nodes that are away together, for each turn */
@@ -253,11 +255,9 @@ public final class Operations {
 
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
-        for (AgentSystem system : cluster.systems()) {
-            procedure
-                    .lastProblem(stretched(FOR_A_VOTE), () -> missingVote(system), () -> false)
-                    .ifPresent(procedure::warn);
-        }
+        Parallel.forEach(cluster.systems(), system -> procedure
+                .lastProblem(stretched(FOR_A_VOTE), () -> missingVote(system), () -> false)
+                .ifPresent(procedure::warn));
     }
 
     private Optional<String> missingVote(AgentSystem system) {
@@ -283,14 +283,19 @@ public final class Operations {
         procedure
                 .lastProblem(
                         limit,
-                        () -> systems.stream()
-                                .filter(system -> !isLed(system))
+                        () -> leaderless(systems).stream()
                                 .map(system -> system.agent().title() + " has no leader.")
                                 .reduce((one, other) -> one + " " + other),
                         () -> false)
                 .ifPresent(problem -> {
                     throw new NotReadyException(cluster.name(), limit, List.of(problem + activeFaults()));
                 });
+    }
+
+    private List<AgentSystem> leaderless(List<AgentSystem> systems) {
+        Map<AgentSystem, Boolean> isLed = Parallel.byItem(systems, this::isLed);
+        isLed.values().removeIf(led -> led);
+        return List.copyOf(isLed.keySet());
     }
 
     /** A leader that was just cut off still calls itself one. A fault may also hide the leader from this host. */
