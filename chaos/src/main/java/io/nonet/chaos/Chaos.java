@@ -251,7 +251,9 @@ public class Chaos {
                     .map(left -> new ActiveFault(active.id(), new NetworkFault(left), active.since(), active.proof()));
         }
         return active.fault() instanceof NodeFault fault
-                        && (!exists.test(fault.node()) || (changed.contains(fault.node()) && mechanism(active).isLost()))
+                        && (!exists.test(fault.node())
+                                || (changed.contains(fault.node())
+                                        && mechanism(active).isLost()))
                 ? Optional.empty()
                 : Optional.of(active);
     }

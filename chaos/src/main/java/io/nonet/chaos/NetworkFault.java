@@ -17,7 +17,6 @@ import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -221,7 +220,8 @@ public record NetworkFault(LinkFault links) implements Fault {
                         .filter(client -> chaos.blockerOfNomad(client).isPresent())
                         .filter(client -> !chaos.cluster.nomadSystem().answers(client))
                         .forEach(client -> broken.add(Footprint.agent(client.name(), Service.NOMAD)));
-                return step.apply(new LinkProof(chaos.cluster, links, otherFaults().values(), broken));
+                return step.apply(
+                        new LinkProof(chaos.cluster, links, otherFaults().values(), broken));
             } catch (LinkException | MachineException e) {
                 throw new FaultException(String.valueOf(e.getMessage()), e);
             }

@@ -127,8 +127,8 @@ abstract class NodeMechanism extends Mechanism {
         return chaos.active().stream()
                 .filter(other -> other.fault().footprint().breaks().contains(agent))
                 .findFirst()
-                .map(cause -> "Fault " + cause.id() + " is active there: " + cause.fault().description()
-                        + ". Heal it first: nonet heal " + cause.id() + name)
+                .map(cause -> "Fault " + cause.id() + " is active there: "
+                        + cause.fault().description() + ". Heal it first: nonet heal " + cause.id() + name)
                 .orElse("No known fault explains that. Heal it first: nonet heal" + name);
     }
 

@@ -138,7 +138,8 @@ public record ProcessFault(String node, Service service, Action action) implemen
 
         @Override
         String awaitHealed() {
-            Optional<String> blocked = action == Action.KILL || action == Action.STOP ? blocked(service) : Optional.empty();
+            Optional<String> blocked =
+                    action == Action.KILL || action == Action.STOP ? blocked(service) : Optional.empty();
             if (blocked.isPresent()) {
                 return blocked.get();
             }

@@ -84,7 +84,8 @@ final class AcknowledgedWrites implements AutoCloseable {
         int nomad = of(Agent.NOMAD).size() + 1;
         try {
             await().atMost(limit)
-                    .until(() -> of(Agent.CONSUL).size() > consul && of(Agent.NOMAD).size() > nomad);
+                    .until(() ->
+                            of(Agent.CONSUL).size() > consul && of(Agent.NOMAD).size() > nomad);
             return true;
         } catch (ConditionTimeoutException e) {
             return false;
@@ -107,12 +108,16 @@ final class AcknowledgedWrites implements AutoCloseable {
         Cluster now = open.get();
         return Stream.concat(
                         keys.stream()
-                                .filter(key -> now.consul().kv().get(key, Consistency.CONSISTENT)
+                                .filter(key -> now.consul()
+                                        .kv()
+                                        .get(key, Consistency.CONSISTENT)
                                         .filter(found -> found.text().equals(key))
                                         .isEmpty())
                                 .map(key -> "Consul's " + key),
                         paths.stream()
-                                .filter(path -> now.nomad().variables().read(path)
+                                .filter(path -> now.nomad()
+                                        .variables()
+                                        .read(path)
                                         .filter(found -> found.items().containsValue(path))
                                         .isEmpty())
                                 .map(path -> "Nomad's " + path))

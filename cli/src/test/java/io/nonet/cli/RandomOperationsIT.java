@@ -74,12 +74,17 @@ class RandomOperationsIT {
     private void sequence(long seed) throws Exception {
         SeededRandom random = new SeededRandom(seed);
         try (AcknowledgedWrites writes = new AcknowledgedWrites(this::cluster, "seed-" + seed)) {
-            assertThat(writes.workWithin(FOR_WRITES.multipliedBy(3))).as(this::told).isTrue();
+            assertThat(writes.workWithin(FOR_WRITES.multipliedBy(3)))
+                    .as(this::told)
+                    .isTrue();
             // F is a fault, O an operation, and K one that is killed.
-            for (char step : random.oneOf(List.of("FO", "FOO", "FFO", "FOF", "OFO", "FK", "KF", "FKO")).toCharArray()) {
+            for (char step : random.oneOf(List.of("FO", "FOO", "FFO", "FOF", "OFO", "FK", "KF", "FKO"))
+                    .toCharArray()) {
                 if (step == 'F') {
                     // It is refused if its target has a fault already.
-                    assertThat(nonet(fault(random))).as(this::told).isIn(ExitCode.OK, ExitCode.FAILED, ExitCode.UNUSABLE);
+                    assertThat(nonet(fault(random)))
+                            .as(this::told)
+                            .isIn(ExitCode.OK, ExitCode.FAILED, ExitCode.UNUSABLE);
                 } else if (step == 'O') {
                     operate(operation(random, true), writes);
                 } else {
@@ -121,7 +126,8 @@ class RandomOperationsIT {
     /** Whether nothing is there that could justify a refusal. */
     private boolean isWhole() {
         Cluster cluster = cluster();
-        return cluster.directory().activeFaults().isEmpty() && cluster.operations().unfinished().isEmpty();
+        return cluster.directory().activeFaults().isEmpty()
+                && cluster.operations().unfinished().isEmpty();
     }
 
     /** Sends SIGKILL this long after the operation has begun to change the cluster. */
@@ -133,14 +139,16 @@ class RandomOperationsIT {
                 .until(() -> Files.exists(record) || !command.process().isAlive());
         boolean hasEnded = command.process().waitFor(after.toMillis(), TimeUnit.MILLISECONDS);
         command.process().destroyForcibly().waitFor();
-        note(operation + ": " + (hasEnded ? "exit code " + command.exitCode() : "killed after " + after.toMillis() + " ms"));
+        note(operation + ": "
+                + (hasEnded ? "exit code " + command.exitCode() : "killed after " + after.toMillis() + " ms"));
         note(command.said().indent(4).stripTrailing());
         if (hasEnded && isWhole) {
             assertThat(command.exitCode()).as(this::told).isZero();
         }
         if (Files.exists(record)) {
             assertThat(nonet("status")).as(this::told).isEqualTo(ExitCode.FAILED);
-            assertThat(story.get(story.size() - 1)).contains("unfinished: " + operation.split(" ", -1)[0]);
+            assertThat(story.get(story.size() - 1))
+                    .contains("unfinished: " + operation.split(" ", -1)[0]);
         }
     }
 
@@ -164,19 +172,23 @@ class RandomOperationsIT {
         List<String> nodes = names(topology.nodes());
         // Operations beside a fault are mostly refused unless they are on its node.
         List<String> faulty = nodes.stream()
-                .filter(node -> story.stream().anyMatch(line -> line.matches("(kill|pause|partition --isolate) " + node + "\\b.*")))
+                .filter(node -> story.stream()
+                        .anyMatch(line -> line.matches("(kill|pause|partition --isolate) " + node + "\\b.*")))
                 .toList();
         String node = random.oneOf(random.between(0, 1) == 0 || faulty.isEmpty() ? nodes : faulty);
         String agent = random.oneOf(List.of("consul", "nomad"));
         // The cluster keeps at least three servers and one other client.
         List<String> surplus = topology.nomadServers().size() > 3
                 ? names(topology.nomadServers())
-                : names(topology.nodes().stream().filter(one -> !one.is(Role.NOMAD_SERVER)).toList());
+                : names(topology.nodes().stream()
+                        .filter(one -> !one.is(Role.NOMAD_SERVER))
+                        .toList());
         String resize = nodes.size() > 4
                 ? "node remove " + (surplus.contains(node) ? node : random.oneOf(surplus))
                 : "node add " + random.oneOf(nodes);
         List<String> operations = new ArrayList<>(List.of(
-                resize, resize,
+                resize,
+                resize,
                 "node replace " + node + random.oneOf(List.of("", " --keep-data")),
                 "node replace " + node + " --new-address" + random.oneOf(List.of("", " --keep-data")),
                 "node wipe " + node,
@@ -202,7 +214,11 @@ class RandomOperationsIT {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(printed, true, UTF_8);
         CliContext own = new CliContext(
-                new Terminal(stream, stream, false, false), context.clock(), folder, context.environment(), context.engine());
+                new Terminal(stream, stream, false, false),
+                context.clock(),
+                folder,
+                context.environment(),
+                context.engine());
         long start = context.clock().millis();
         int exitCode = new Main(own, false).run(words(line));
         note(line + ": exit code " + exitCode + " after " + (context.clock().millis() - start) / 1000 + " s");

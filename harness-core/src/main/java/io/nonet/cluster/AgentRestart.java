@@ -39,12 +39,19 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
 
     /** If the node reaches no leader, it waits only for an answer. It gives up early on an agent that keeps crashing. */
     void run() {
-        run(Reachability.hasLeader(cluster, new AgentSystem(cluster, agent), node) && report().isPresent(), false, () -> {});
+        run(
+                Reachability.hasLeader(cluster, new AgentSystem(cluster, agent), node) && report().isPresent(),
+                false,
+                () -> {});
     }
 
     /** @param justBefore runs once the agent's state was read */
     void upgrade(Runnable justBefore) {
-        run(cluster.directory().activeFaults().isEmpty() || Reachability.hasLeader(cluster, new AgentSystem(cluster, agent), node), true, justBefore);
+        run(
+                cluster.directory().activeFaults().isEmpty()
+                        || Reachability.hasLeader(cluster, new AgentSystem(cluster, agent), node),
+                true,
+                justBefore);
     }
 
     /** @param catchesUp whether to wait for its log and its checks */

@@ -111,11 +111,14 @@ public final class CertificateRotation {
         List<String> subjects = new ArrayList<>(Readiness.names(nodes));
         subjects.add("the authority");
         cluster.operations()
-                .run(UnfinishedOperation.of("rotate ca", subjects, List.of()), () -> requirePossible(nodes, Nomad.RESTART), () -> {
-                    trust(next);
-        signBy(next);
-        trustOnly(next);
-                });
+                .run(
+                        UnfinishedOperation.of("rotate ca", subjects, List.of()),
+                        () -> requirePossible(nodes, Nomad.RESTART),
+                        () -> {
+                            trust(next);
+                            signBy(next);
+                            trustOnly(next);
+                        });
     }
 
     /** Lets all nodes and the operator trust one more authority, and checks that each agent accepts a client of it. */

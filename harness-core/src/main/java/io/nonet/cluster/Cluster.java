@@ -309,7 +309,9 @@ public final class Cluster implements AutoCloseable {
         VersionCheck.requireUpgradable(topology, topology.withUpgraded(node, agent, version));
         operations.run(
                 UnfinishedOperation.of(
-                        "upgrade", List.of(node.name() + "/" + agent.label()), List.of(node.name(), "--" + agent.label(), version)),
+                        "upgrade",
+                        List.of(node.name() + "/" + agent.label()),
+                        List.of(node.name(), "--" + agent.label(), version)),
                 () -> operations.requireRestartable(new AgentSystem(this, agent), List.of(node)),
                 new AgentUpgrade(this, node, agent, version, AgentRestart.START_LIMIT)::run);
     }

@@ -246,7 +246,14 @@ public record ClusterDirectory(Path path) {
         }
         JsonNode list = JSON.valueToTree(operations.stream()
                 .map(one -> Map.of(
-                        "arguments", one.arguments(), "subjects", one.subjects(), "harmless", one.isHarmless(), "owner", one.owner()))
+                        "arguments",
+                        one.arguments(),
+                        "subjects",
+                        one.subjects(),
+                        "harmless",
+                        one.isHarmless(),
+                        "owner",
+                        one.owner()))
                 .toList());
         write(unfinished(), list.toPrettyString().getBytes(UTF_8));
     }

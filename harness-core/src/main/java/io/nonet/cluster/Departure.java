@@ -84,10 +84,15 @@ record Departure(Cluster cluster, NodeSpec node) {
         }
         String address = cluster.machine(node).address();
         Supplier<Optional<String>> missing = () -> nomad.selfDeclaredLeader()
-                .filter(leader -> member(nomad, leader).filter(one -> one.isAlive() && one.address().equals(address)).isPresent())
+                .filter(leader -> member(nomad, leader)
+                        .filter(one -> one.isAlive() && one.address().equals(address))
+                        .isPresent())
                 .filter(leader -> nomad.configuration(leader).servers().stream().noneMatch(peer -> isOf(peer, node)))
                 .map(leader -> "not in Raft");
-        if (new Procedure(cluster).lastProblem(TO_BE_ADDED, missing, () -> false).isPresent() && canLeave(nomad)) {
+        if (new Procedure(cluster)
+                        .lastProblem(TO_BE_ADDED, missing, () -> false)
+                        .isPresent()
+                && canLeave(nomad)) {
             leaveNomad();
             cluster.shell(node).run("sv up /etc/service/nomad");
             new Procedure(cluster).await("Nomad on " + node.name() + " answers", () -> nomad.answers(node));

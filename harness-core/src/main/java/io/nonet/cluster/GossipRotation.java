@@ -38,7 +38,10 @@ public final class GossipRotation {
         NodeSpec leader = procedure.leader(system);
         // Gossip takes up to a minute to notice a partition.
         List<NodeSpec> reached = Reachability.from(
-                cluster, leader, system.gossiping(), system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
+                cluster,
+                leader,
+                system.gossiping(),
+                system.agent() == Agent.CONSUL ? Port.CONSUL_SERF : Port.NOMAD_SERF);
         List<String> alive = system.members(leader).stream()
                 .filter(Member::isAlive)
                 .map(Member::name)
@@ -70,7 +73,8 @@ public final class GossipRotation {
         String agent = system.agent().label();
         cluster.operations()
                 .run(
-                        UnfinishedOperation.of("rotate gossip", List.of(system.agent().title()), List.of("--agent", agent)),
+                        UnfinishedOperation.of(
+                                "rotate gossip", List.of(system.agent().title()), List.of("--agent", agent)),
                         this::requireAllMembers,
                         () -> {
                             install();

@@ -82,7 +82,8 @@ public final class NodeChanges {
                 .flatMap(one -> one.subjects().stream())
                 .toList();
         Optional<NodeSpec> unfinished = topology.nodes().stream()
-                .filter(node -> (cluster.findMachine(node).isEmpty() || begun.contains(node.name())) && node.runs().equals(like.runs()))
+                .filter(node -> (cluster.findMachine(node).isEmpty() || begun.contains(node.name()))
+                        && node.runs().equals(like.runs()))
                 .findFirst();
         if (unfinished.isPresent()) {
             operations.asOne(adding(unfinished.get(), like), () -> replace(unfinished.get(), Address.SAME, Data.NONE));
@@ -119,7 +120,9 @@ public final class NodeChanges {
         // A pattern that is no node of the cluster stands for its role.
         boolean isModel = cluster.topology().nodes().contains(like) && !like.equals(node);
         return UnfinishedOperation.of(
-                "node add", List.of(node.name()), List.of(isModel ? like.name() : like.role().label()));
+                "node add",
+                List.of(node.name()),
+                List.of(isModel ? like.name() : like.role().label()));
     }
 
     /** One that no node has ever had: gossip remembers a name and its address for a while. */
@@ -148,7 +151,7 @@ public final class NodeChanges {
                 () -> operations.requireQuorumWithout(List.of(node), Absence.LEAVE),
                 () -> {
                     depart(node, Address.NEW, Data.NONE);
-        rewiring.apply(after, rewiring.addressesBefore.without(node), node);
+                    rewiring.apply(after, rewiring.addressesBefore.without(node), node);
                 });
     }
 
@@ -205,7 +208,7 @@ public final class NodeChanges {
                 () -> operations.requireQuorumWithout(List.of(node), absence),
                 () -> {
                     depart(node, address, data);
-        if (address == Address.NEW) {
+                    if (address == Address.NEW) {
                         rewiring.apply(topology, addresses, node);
                     }
                     if (data == Data.NONE) {
@@ -287,7 +290,7 @@ public final class NodeChanges {
 
     private void depart(NodeSpec node, Address address, Data data) {
         Departure departure = new Departure(cluster, node);
-        
+
         cluster.askServersOtherThan(node);
         if (data == Data.NONE) {
             departure.drain();

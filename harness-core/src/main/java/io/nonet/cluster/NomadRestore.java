@@ -118,15 +118,20 @@ final class NomadRestore {
     /** One that came back later would have no keys, and would schedule. */
     void requireAllServers() {
         for (NodeSpec server : nomad.servers()) {
-            if (!nomad.answers(server) || (nomad.selfDeclaredLeader().isPresent() && !Reachability.hasLeader(cluster, nomad, server))) {
+            if (!nomad.answers(server)
+                    || (nomad.selfDeclaredLeader().isPresent() && !Reachability.hasLeader(cluster, nomad, server))) {
                 throw new EnvironmentUnusableException(
-                        "Nomad on " + server.name() + " does not answer or is cut off, and a restore needs all servers.",
+                        "Nomad on " + server.name()
+                                + " does not answer or is cut off, and a restore needs all servers.",
                         "Heal the cluster, or remove or replace that node.");
             }
         }
         cluster.operations()
                 .requireRestartable(
-                        nomad, cluster.topology().nomadClients().stream().filter(nomad::answers).toList());
+                        nomad,
+                        cluster.topology().nomadClients().stream()
+                                .filter(nomad::answers)
+                                .toList());
     }
 
     /** @param restore the agent's own command */
@@ -227,7 +232,8 @@ final class NomadRestore {
     /** Nomad deletes the services of a client that goes down, but not those of one that is purged. */
     private void removeOtherServices(NomadClient client) {
         procedure.retry("remove the services of these clients", () -> {
-            Set<String> clients = client.nodes().list().stream().map(NodeStub::id).collect(Collectors.toSet());
+            Set<String> clients =
+                    client.nodes().list().stream().map(NodeStub::id).collect(Collectors.toSet());
             client.inNamespace("*").services().names().forEach((namespace, names) -> {
                 Services services = client.inNamespace(namespace).services();
                 Parallel.forEach(Snapshots.PARALLEL, names, name -> services.instances(name).stream()

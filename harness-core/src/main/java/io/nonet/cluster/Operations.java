@@ -60,8 +60,6 @@ public final class Operations {
         }
     }
 
-    
-
     /**
      * Runs several operations as one: from the first change on, the whole counts as unfinished in place of its parts. Within another call,
      * this only runs them.
@@ -278,8 +276,10 @@ public final class Operations {
         if (systems.isEmpty()) {
             return;
         }
-        // A server may have to start first. An election takes up to 2 s times the multiplier, and may fail once or twice.
-        Duration limit = stretched(Duration.ofSeconds(20L + 6L * cluster.topology().raftMultiplier()));
+        // A server may have to start first. An election takes up to 2 s times the multiplier, and may fail once or
+        // twice.
+        Duration limit =
+                stretched(Duration.ofSeconds(20L + 6L * cluster.topology().raftMultiplier()));
         procedure
                 .lastProblem(
                         limit,

@@ -24,7 +24,8 @@ final class Reachability {
                     .ifPresent(machine -> probes.put("tcp:" + machine.address() + ":" + port.number() + ":0", other));
         }
         // A link closes the connection if its agent is down, but so may gossip, which does not understand TLS.
-        List<String> answers = port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
+        List<String> answers =
+                port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
         try {
             Machine machine = cluster.machine(node);
             Duration limit = machine.hostSpeed().stretch(ANSWER);

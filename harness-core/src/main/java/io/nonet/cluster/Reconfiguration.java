@@ -109,18 +109,22 @@ public final class Reconfiguration {
         }
         UnfinishedOperation operation =
                 UnfinishedOperation.of("configure", names, arguments).harmless(source.isFile());
-        cluster.operations().run(operation, () -> requirePossible(inOrder, restarts), () -> change(inOrder, restarts, operation));
+        cluster.operations()
+                .run(operation, () -> requirePossible(inOrder, restarts), () -> change(inOrder, restarts, operation));
     }
 
     private void requirePossible(List<NodeSpec> nodes, boolean restarts) {
         cluster.operations()
                 .requireRestartable(
-                        system, nodes.stream().filter(node -> restarts || !system.answers(node)).toList());
+                        system,
+                        nodes.stream()
+                                .filter(node -> restarts || !system.answers(node))
+                                .toList());
         Parallel.byItem(nodes, this::refusal)
                 .forEach((node, refusal) -> refusal.ifPresent(words -> {
                     throw refused(node, words);
                 }));
-        }
+    }
 
     private void change(List<NodeSpec> inOrder, boolean restarts, UnfinishedOperation operation) {
         Consumer<NodeSpec> activate = restarts ? system::restartAnyway : this::reloadOrStart;

@@ -163,7 +163,9 @@ public final class Snapshots {
             arguments.add("--start-jobs");
         }
         UnfinishedOperation operation = UnfinishedOperation.of(
-                        "snapshot restore", snapshots.keySet().stream().map(Agent::title).toList(), arguments)
+                        "snapshot restore",
+                        snapshots.keySet().stream().map(Agent::title).toList(),
+                        arguments)
                 .harmless(false);
         Map<Agent, NodeSpec> holders = new EnumMap<>(Agent.class);
         Runnable checks = () -> {
@@ -177,15 +179,19 @@ public final class Snapshots {
             });
         };
         try {
-            cluster.operations().run(operation, checks, () -> holders.forEach((agent, holder) -> {
-                Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
-                if (agent == Agent.CONSUL) {
-                    restore.run();
-                    followInConsul();
-                } else {
-                    nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
-                }
-            }));
+            cluster.operations()
+                    .run(
+                            operation,
+                            checks,
+                            () -> holders.forEach((agent, holder) -> {
+                                Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
+                                if (agent == Agent.CONSUL) {
+                                    restore.run();
+                                    followInConsul();
+                                } else {
+                                    nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
+                                }
+                            }));
         } finally {
             holders.forEach((agent, holder) -> NodeCopy.on(cluster, holder).remove(onNode(agent)));
         }

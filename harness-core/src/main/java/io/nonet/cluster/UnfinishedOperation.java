@@ -47,7 +47,8 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
         if (isForced) {
             all.add("--force");
         }
-        return new UnfinishedOperation(all, subjects, isHarmless, Owner.current().toString());
+        return new UnfinishedOperation(
+                all, subjects, isHarmless, Owner.current().toString());
     }
 
     UnfinishedOperation abandoned() {

@@ -50,7 +50,8 @@ class OperationsTest {
     void aRefusedOperationIsNotRecorded() {
         Operations operations = cluster.operations();
 
-        assertThatThrownBy(() -> operations.run(replace("a"), () -> operations.refuse("No.", "Wait."), () -> changed.add("a")))
+        assertThatThrownBy(() ->
+                        operations.run(replace("a"), () -> operations.refuse("No.", "Wait."), () -> changed.add("a")))
                 .isInstanceOf(EnvironmentUnusableException.class);
 
         assertThat(changed).isEmpty();

@@ -39,14 +39,23 @@ class QuorumTest {
             a lost one is replaced after peers.json | abc     | a      | a        | b    | LEAVE   | false
             """)
     void refusesWhatCostsTheQuorum(
-            String name, String servers, String voters, String together, String away, Absence absence, boolean isRefused) {
+            String name,
+            String servers,
+            String voters,
+            String together,
+            String away,
+            Absence absence,
+            boolean isRefused) {
         Map<String, Set<String>> reached = new HashMap<>();
         for (String side : together.split(" ", -1)) {
-            letters(side).forEach(one -> reached.computeIfAbsent(one, any -> new HashSet<>()).addAll(letters(side)));
+            letters(side).forEach(one -> reached.computeIfAbsent(one, any -> new HashSet<>())
+                    .addAll(letters(side)));
         }
         Quorum quorum = new Quorum("Nomad", letters(servers), letters(voters), reached);
 
-        assertThat(quorum.lossBy(Set.copyOf(letters(away)), absence).isPresent()).as(name).isEqualTo(isRefused);
+        assertThat(quorum.lossBy(Set.copyOf(letters(away)), absence).isPresent())
+                .as(name)
+                .isEqualTo(isRefused);
     }
 
     private static List<String> letters(String word) {

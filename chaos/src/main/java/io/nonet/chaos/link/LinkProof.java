@@ -178,7 +178,9 @@ public final class LinkProof {
                     fault.partition().description(),
                     "the effect of " + fault.effect()
                             + " cannot be verified, because other faults "
-                            + (evidence.isEmpty() ? "break the agents or machines of all its links" : "cut all its links or drop packets on them")
+                            + (evidence.isEmpty()
+                                    ? "break the agents or machines of all its links"
+                                    : "cut all its links or drop packets on them")
                             + ". Heal them first.",
                     null);
         }

@@ -76,8 +76,9 @@ public final class ServiceCommands {
     @Command(
             name = "restart",
             header = "Restart an agent gracefully, or a machine.",
-            description = "Stops a service of a node gracefully (SIGTERM) and starts it again. SERVICE machine cuts the"
-                    + " power of the whole node and starts it again. Refuses if the other servers have no quorum meanwhile.",
+            description =
+                    "Stops a service of a node gracefully (SIGTERM) and starts it again. SERVICE machine cuts the"
+                            + " power of the whole node and starts it again. Refuses if the other servers have no quorum meanwhile.",
             footer = {
                 "  ./nonet restart nomad-server-1",
                 "  ./nonet restart nomad-client-0 dockerd",
@@ -98,11 +99,13 @@ public final class ServiceCommands {
             FaultyCluster cluster = FaultyCluster.find(context, name());
             Topology topology = cluster.cluster().topology();
             List<NodeSpec> targets = cluster.nodes(node);
-            targets.forEach(target -> serviceOrMachine(target, service, Action.RESTART).check(topology));
+            targets.forEach(
+                    target -> serviceOrMachine(target, service, Action.RESTART).check(topology));
             for (NodeSpec target : targets) {
                 Fault restart = serviceOrMachine(target, service, Action.RESTART);
-                List<Service> services =
-                        restart instanceof ProcessFault process ? List.of(process.service()) : List.of(Service.values());
+                List<Service> services = restart instanceof ProcessFault process
+                        ? List.of(process.service())
+                        : List.of(Service.values());
                 force.run(cluster.cluster(), () -> cluster.cluster()
                         .operations()
                         .restarting(topology.node(target.name()), services, () -> cluster.injectRestart(restart)));

@@ -218,7 +218,11 @@ public final class UpgradeCommand extends ClusterCommand {
         Agent agent = system.agent();
         String version = version(target, node, agent);
         terminal.say("nonet: %s: upgrading %s from %s to %s ..."
-                .formatted(node.name(), agent.title(), system.answers(node) ? system.version(node) : version(cluster.topology(), node, agent), version));
+                .formatted(
+                        node.name(),
+                        agent.title(),
+                        system.answers(node) ? system.version(node) : version(cluster.topology(), node, agent),
+                        version));
         long start = cluster.timeline().nanos();
         handler.step(() -> {
             cluster.upgrade(node, agent, version);

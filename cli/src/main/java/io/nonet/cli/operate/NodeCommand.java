@@ -40,8 +40,7 @@ public final class NodeCommand extends CliCommand {
 
     /** A change that Ctrl-C does not cut short, and that faults follow. */
     private abstract static class Change extends ChangeCommand {
-        final void step(
-                Cluster cluster, InterruptHandler handler, List<NodeSpec> nodes, Consumer<NodeChanges> change) {
+        final void step(Cluster cluster, InterruptHandler handler, List<NodeSpec> nodes, Consumer<NodeChanges> change) {
             handler.step(() -> {
                 Chaos.on(cluster).following(nodes, () -> change.accept(NodeChanges.on(cluster)));
                 return nodes;
@@ -54,7 +53,12 @@ public final class NodeCommand extends CliCommand {
          * @param done nodes that an interrupted run of the command has finished, although it could not record that
          */
         final void each(
-                Cluster cluster, String command, List<String> options, List<NodeSpec> nodes, List<String> done, Consumer<NodeSpec> change) {
+                Cluster cluster,
+                String command,
+                List<String> options,
+                List<NodeSpec> nodes,
+                List<String> done,
+                Consumer<NodeSpec> change) {
             List<String> open = unfinishedNodes(cluster);
             List<NodeSpec> inOrder = nodes.stream()
                     .sorted(Comparator.comparing(node -> !open.contains(node.name())))
@@ -64,10 +68,13 @@ public final class NodeCommand extends CliCommand {
                     command,
                     Stream.concat(names.stream(), done.stream()).toList(),
                     Stream.concat(names.stream(), options.stream()).toList());
-            cluster.operations().asOne(whole, () -> inOrder.forEach(node -> {
-                change.accept(node);
-                awaitReady(cluster);
-            }));
+            cluster.operations()
+                    .asOne(
+                            whole,
+                            () -> inOrder.forEach(node -> {
+                                change.accept(node);
+                                awaitReady(cluster);
+                            }));
         }
 
         static List<String> unfinishedNodes(Cluster cluster) {
@@ -121,7 +128,8 @@ public final class NodeCommand extends CliCommand {
         @Override
         void change(Cluster cluster, InterruptHandler handler) {
             List<String> done = unfinishedNodes(cluster).isEmpty() ? List.of() : removedEarlier(cluster.topology());
-            List<NodeSpec> nodes = nodes(cluster, words.stream().filter(word -> !done.contains(word)).toList());
+            List<NodeSpec> nodes = nodes(
+                    cluster, words.stream().filter(word -> !done.contains(word)).toList());
             NodeChanges.on(cluster).requireRemovable(nodes);
             each(cluster, "node remove", List.of(), nodes, done, node -> {
                 step(cluster, handler, List.of(node), changes -> changes.remove(node));
@@ -166,8 +174,9 @@ public final class NodeCommand extends CliCommand {
             NodeChanges.Data data = keepData ? NodeChanges.Data.KEPT : NodeChanges.Data.NONE;
             List<NodeSpec> nodes = nodes(cluster, words);
             nodes.forEach(node -> NodeChanges.on(cluster).requireReplaceable(node, data));
-            List<String> options =
-                    Stream.of("--new-address", "--keep-data").filter(this::isGiven).toList();
+            List<String> options = Stream.of("--new-address", "--keep-data")
+                    .filter(this::isGiven)
+                    .toList();
             each(cluster, "node replace", options, nodes, List.of(), node -> {
                 step(cluster, handler, List.of(node), changes -> changes.replace(node, address, data));
                 terminal.print("Replaced " + withAddress(cluster, node) + ", " + (keepData ? "with" : "without")

@@ -6,7 +6,6 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Machine;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.SoleUse;
 import io.nonet.observe.Observation.LogLine;

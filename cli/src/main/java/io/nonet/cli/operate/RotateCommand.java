@@ -1,13 +1,11 @@
 package io.nonet.cli.operate;
 
-
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.topology.Agent;
@@ -64,7 +62,8 @@ public final class RotateCommand extends CliCommand {
                     agent == null ? List.of() : List.of("--agent", agent.label()));
             cluster.operations().asOne(whole, () -> {
                 // Before the first key changes.
-                systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system).requireAllMembers());
+                systems.stream().skip(1).forEach(system -> GossipRotation.on(cluster, system)
+                        .requireAllMembers());
                 for (AgentSystem system : systems) {
                     GossipRotation rotation = GossipRotation.on(cluster, system);
                     rotation.run();

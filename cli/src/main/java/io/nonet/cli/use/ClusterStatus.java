@@ -128,15 +128,19 @@ public record ClusterStatus(
             problems.add(
                     operation.isRunning()
                             ? "An operation is running: " + operation + "."
-                            : "An operation is unfinished: " + operation + ". Finish it with ./" + operation.commandLine(name)
-                                    + (operation.isHarmless() ? ", or with ./nonet heal" + nameOption(name) : "") + ".");
+                            : "An operation is unfinished: " + operation + ". Finish it with ./"
+                                    + operation.commandLine(name)
+                                    + (operation.isHarmless() ? ", or with ./nonet heal" + nameOption(name) : "")
+                                    + ".");
         }
         if (!problems.isEmpty() && hasCertificate) {
             int faults = Chaos.on(cluster).active().size();
             if (faults > 0) {
                 problems.add(HumanText.count(faults, "active fault") + "; see ./nonet faults" + nameOption(name) + ".");
-            } else if (problems.stream().anyMatch(problem -> problem.contains(" members alive") || problem.endsWith("found leaving"))) {
-                problems.add("Gossip may not mend this by itself. ./nonet heal --wait" + nameOption(name) + " makes the agents join again.");
+            } else if (problems.stream()
+                    .anyMatch(problem -> problem.contains(" members alive") || problem.endsWith("found leaving"))) {
+                problems.add("Gossip may not mend this by itself. ./nonet heal --wait" + nameOption(name)
+                        + " makes the agents join again.");
             }
         }
         return new ClusterStatus(

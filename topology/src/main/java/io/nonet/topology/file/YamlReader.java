@@ -44,7 +44,8 @@ final class YamlReader {
 
     /** A value in quotes, as group 1; or white space that is no indentation: it follows something, or ends its line. */
     private static final Pattern QUOTED_OR_SEPARATION = Pattern.compile(
-            "(?<![^\\s\\[{,])(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+')|(?<=\\S)[ \\t]++|^[ \\t]++(?=#|$)", Pattern.MULTILINE);
+            "(?<![^\\s\\[{,])(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+')|(?<=\\S)[ \\t]++|^[ \\t]++(?=#|$)",
+            Pattern.MULTILINE);
 
     private static final String YAML = "YAML";
     /** The texts that mean null in YAML. */
@@ -62,7 +63,8 @@ final class YamlReader {
                     Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
         }
         requirePrintable(text);
-        events = parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text).iterator();
+        events = parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text)
+                .iterator();
     }
 
     private static Iterable<Event> parse(String text) {
