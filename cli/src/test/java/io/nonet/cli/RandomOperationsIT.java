@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dnonet.sequences=20 -Dnonet.sequences.seed=7} runs the sequences of the seeds 7 to 26, on one cluster.
  */
 class RandomOperationsIT {
-    private static final int SEQUENCES = Integer.getInteger("nonet.sequences", 2);
+    private static final int SEQUENCES = Integer.getInteger("nonet.sequences", 3);
     private static final long FIRST_SEED = Long.getLong("nonet.sequences.seed", 1);
 
     /** Three servers of both systems that also run tasks, and one client, have all kinds of links with few machines. */
@@ -78,8 +78,9 @@ class RandomOperationsIT {
                     .as(this::told)
                     .isTrue();
             // F is a fault, O an operation, and K one that is killed.
-            for (char step : random.oneOf(List.of("FO", "FOO", "FFO", "FOF", "OFO", "FK", "KF", "FKO"))
-                    .toCharArray()) {
+            String steps = random.oneOf(List.of("FO", "FOO", "FFO", "FOF", "OFO", "FK", "KF", "FKO"));
+            for (int i = 0; i < steps.length(); i++) {
+                char step = steps.charAt(i);
                 if (step == 'F') {
                     // It is refused if its target has a fault already.
                     assertThat(nonet(fault(random)))

@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The rules for all that changes a running cluster: {@link NodeChanges}, {@link Reconfiguration}, {@link CertificateRotation}, {@link
@@ -209,17 +209,15 @@ public final class Operations {
                 || (absence == Absence.RESTART && system.servers().size() < 3)) {
             return;
         }
-        Supplier<Optional<String>> loss = () -> {
-            Quorum quorum = Quorum.of(cluster, system);
-            return turns.stream()
-                    .flatMap(turn -> quorum.lossBy(Readiness.names(turn), absence).stream())
-                    .findFirst();
-        };
+        Function<Quorum, Optional<String>> loss = quorum -> turns.stream()
+                .flatMap(turn -> quorum.lossBy(Readiness.names(turn), absence).stream())
+                .findFirst();
         boolean hasFaults = !cluster.directory().activeFaults().isEmpty();
-        Optional<String> found = loss.get();
+        Quorum now = Quorum.of(cluster, system);
+        Optional<String> found = loss.apply(now);
         // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
-        if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && isAnyServerLate(system)) {
-            found = procedure.lastProblem(FOR_A_VOTE, loss, () -> false);
+        if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && !now.isWhole()) {
+            found = procedure.lastProblem(stretched(FOR_A_VOTE), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
         }
         found.ifPresent(problem -> refuse(
                 problem + activeFaults(),
@@ -229,9 +227,7 @@ public final class Operations {
                                 + " quorum see docs/operations.md."));
     }
 
-    private boolean isAnyServerLate(AgentSystem system) {
-        return !Quorum.of(cluster, system).isWhole();
-    }
+    
 
     /** Throws, or only warns if the operation is forced. */
     void refuse(String problem, String remedy) {

@@ -96,7 +96,10 @@ record Procedure(Cluster cluster) {
         }
     }
 
-    /** Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes of the servers that work. */
+    /**
+     * Returns what waits until the cluster is as ready as now. If agents are missing now, or there is no leader, that waits only for the votes
+     * of the servers that work.
+     */
     Runnable recovery() {
         boolean isWhole = cluster.directory().activeFaults().isEmpty()
                 && cluster.systems().stream()

@@ -142,7 +142,8 @@ public final class Snapshots {
      * @param files at most one of each system, with any name
      * @param keystore a copy of that folder of a Nomad server
      * @throws TopologyException if a file is no snapshot, is not whole, or is of a newer version; nothing was changed
-     * @throws EnvironmentUnusableException if a system has no leader, a Nomad agent cannot be restarted, or {@link Operations} refuses it; nothing was changed
+     * @throws EnvironmentUnusableException if a system has no leader, a Nomad server does not answer, or {@link Operations} refuses it;
+     *     nothing was changed
      */
     public void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs) {
         NomadRestore nomad = new NomadRestore(cluster, keystore);

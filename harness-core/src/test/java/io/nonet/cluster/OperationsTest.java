@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OperationsTest {
     private final List<String> changed = new ArrayList<>();
 
-    @SuppressWarnings("NullAway.Init")
+    
     private Cluster cluster;
 
     private record IdleMachine(NodeSpec node) implements PartialMachine {}

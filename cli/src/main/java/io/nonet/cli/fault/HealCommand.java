@@ -2,6 +2,7 @@ package io.nonet.cli.fault;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,14 +37,17 @@ public final class HealCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (id != null) {
-            FaultyCluster.find(context, name()).heal(id);
-        } else if (!new Healer(context, name(), commands).run()) {
-            return ExitCode.FAILED;
+        Optional<FaultyCluster> healed;
+        if (id == null) {
+            healed = new Healer(context, name(), commands).run();
+        } else {
+            FaultyCluster faulty = FaultyCluster.find(context, name());
+            faulty.heal(id);
+            healed = Optional.of(faulty);
         }
         if (wait) {
-            FaultyCluster.find(context, name()).awaitReady();
+            healed.ifPresent(FaultyCluster::awaitReady);
         }
-        return ExitCode.OK;
+        return healed.isPresent() ? ExitCode.OK : ExitCode.FAILED;
     }
 }

@@ -11,6 +11,7 @@ import io.nonet.cluster.UnfinishedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Heals all faults of a cluster, and finishes the operations that were interrupted. */
 public record Healer(CliContext context, String name, Commands commands) {
@@ -23,40 +24,53 @@ public record Healer(CliContext context, String name, Commands commands) {
         int run(CliContext context, List<String> arguments);
     }
 
-    /** Returns whether no operation is left unfinished; says so for each that is. */
-    public boolean run() {
+    /** Returns the healed cluster; empty if an operation is left unfinished, which this then says. */
+    public Optional<FaultyCluster> run() {
+        Optional<FaultyCluster> whole = findIfWhole();
+        Cluster cluster = whole.map(FaultyCluster::cluster).orElseGet(() -> context.openUnexpired(name));
         List<UnfinishedOperation> harmless =
-                abandoned().stream().filter(UnfinishedOperation::isHarmless).toList();
+                abandoned(cluster).stream().filter(UnfinishedOperation::isHarmless).toList();
         if (!harmless.isEmpty()) {
-            healWhatWorks(harmless);
+            whole.ifPresent(faulty -> healWhatWorks(faulty, harmless));
             harmless.forEach(this::finish);
         }
-        List<UnfinishedOperation> left = abandoned();
+        List<UnfinishedOperation> left = abandoned(cluster);
         try {
-            FaultyCluster.find(context, name).healAll();
+            // An operation may have changed the machines.
+            FaultyCluster faulty =
+                    whole.filter(any -> harmless.isEmpty()).orElseGet(() -> FaultyCluster.find(context, name));
+            faulty.healAll();
+            return left.isEmpty() ? Optional.of(faulty) : Optional.empty();
         } finally {
             left.forEach(operation -> context.terminal()
                     .say("nonet: an operation is still unfinished. Finish it with ./" + operation.commandLine(name)));
         }
-        return left.isEmpty();
     }
 
-    private List<UnfinishedOperation> abandoned() {
-        return context.openUnexpired(name).operations().unfinished().stream()
+    /** Empty if a machine is missing, for example. If finishing the operations does not help, a later attempt says why. */
+    private Optional<FaultyCluster> findIfWhole() {
+        try {
+            return Optional.of(FaultyCluster.find(context, name));
+        } catch (EnvironmentUnusableException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<UnfinishedOperation> abandoned(Cluster cluster) {
+        return cluster.operations().unfinished().stream()
                 .filter(operation -> !operation.isRunning())
                 .toList();
     }
 
     /** The operations may need what a fault breaks, and some nodes may work only once they are finished. */
-    private void healWhatWorks(List<UnfinishedOperation> operations) {
+    private void healWhatWorks(FaultyCluster faulty, List<UnfinishedOperation> operations) {
         try {
-            FaultyCluster faulty = FaultyCluster.find(context, name);
             faulty.healAll();
             Cluster cluster = faulty.cluster();
             if (operations.stream().noneMatch(one -> one.arguments().get(0).equals("node"))) {
                 cluster.readiness().despiteDrains().recover(BEFORE_FINISHING);
             }
-        } catch (FaultException | NotReadyException | EnvironmentUnusableException e) {
+        } catch (FaultException | NotReadyException e) {
             context.terminal().say("nonet: not everything works before the unfinished operations are finished");
         }
     }

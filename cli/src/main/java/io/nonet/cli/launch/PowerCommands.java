@@ -91,9 +91,7 @@ public final class PowerCommands {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);
             }
-            if (new Healer(context, name, commands).run()) {
-                FaultyCluster.find(context, name).awaitReady();
-            }
+            new Healer(context, name, commands).run().ifPresent(FaultyCluster::awaitReady);
             ClusterStatus status = ClusterStatus.of(context, name);
             UpCommand.statusAndNextSteps(status, now, context.isOnDigitalOcean(name))
                     .forEach(terminal::print);

@@ -16,6 +16,10 @@ abstract class ChangeCommand extends OperatorCommand {
         cluster.operations().awaitLeaders();
     }
 
+    final boolean isForced() {
+        return force.isGiven();
+    }
+
     /** @param handler its steps are finished even after Ctrl-C */
     abstract void change(Cluster cluster, InterruptHandler handler);
 

@@ -68,7 +68,10 @@ public final class RotateCommand extends CliCommand {
                     GossipRotation rotation = GossipRotation.on(cluster, system);
                     rotation.run();
                     terminal.print(system.agent().title() + " has a new gossip key.");
-                    away.addAll(rotation.away());
+                    // A fault may also have begun meanwhile.
+                    if (isForced() || !cluster.directory().activeFaults().isEmpty()) {
+                        away.addAll(rotation.away());
+                    }
                 }
             });
             if (!away.isEmpty()) {
