@@ -217,7 +217,8 @@ public final class Operations {
         Optional<String> found = loss.apply(now);
         // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
         if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && !now.isWhole()) {
-            found = procedure.lastProblem(stretched(FOR_A_VOTE), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
+            found = procedure.lastProblem(
+                    stretched(FOR_A_VOTE), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
         }
         found.ifPresent(problem -> refuse(
                 problem + activeFaults(),
@@ -226,8 +227,6 @@ public final class Operations {
                         : "Name fewer servers at once, or first heal, replace or remove those that are down. For a lost"
                                 + " quorum see docs/operations.md."));
     }
-
-    
 
     /** Throws, or only warns if the operation is forced. */
     void refuse(String problem, String remedy) {

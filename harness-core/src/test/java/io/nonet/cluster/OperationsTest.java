@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OperationsTest {
     private final List<String> changed = new ArrayList<>();
 
-    
     private Cluster cluster;
 
     private record IdleMachine(NodeSpec node) implements PartialMachine {}

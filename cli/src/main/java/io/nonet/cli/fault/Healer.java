@@ -28,8 +28,9 @@ public record Healer(CliContext context, String name, Commands commands) {
     public Optional<FaultyCluster> run() {
         Optional<FaultyCluster> whole = findIfWhole();
         Cluster cluster = whole.map(FaultyCluster::cluster).orElseGet(() -> context.openUnexpired(name));
-        List<UnfinishedOperation> harmless =
-                abandoned(cluster).stream().filter(UnfinishedOperation::isHarmless).toList();
+        List<UnfinishedOperation> harmless = abandoned(cluster).stream()
+                .filter(UnfinishedOperation::isHarmless)
+                .toList();
         if (!harmless.isEmpty()) {
             whole.ifPresent(faulty -> healWhatWorks(faulty, harmless));
             harmless.forEach(this::finish);
