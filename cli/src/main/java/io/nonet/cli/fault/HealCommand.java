@@ -2,6 +2,7 @@ package io.nonet.cli.fault;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,7 +12,8 @@ import picocli.CommandLine.Parameters;
         name = "heal",
         header = "Heal faults.",
         description = "Heals one fault, or all. Healing all also restores every machine, service, disk and link"
-                + " that does not work as it should, even if no known fault caused it. Safe to repeat.",
+                + " that does not work as it should, even if no known fault caused it, and finishes"
+                + " operations that were interrupted. Safe to repeat.",
         footer = {"  ./nonet heal", "  ./nonet heal f2", "  ./nonet heal --wait"})
 public final class HealCommand extends ClusterCommand {
     @Parameters(
@@ -27,17 +29,25 @@ public final class HealCommand extends ClusterCommand {
                     + " lost each other. Does not wait while other faults are active.")
     private boolean wait;
 
+    private final Healer.Commands commands;
+
+    public HealCommand(Healer.Commands commands) {
+        this.commands = commands;
+    }
+
     @Override
     public Integer call() {
-        FaultyCluster faulty = FaultyCluster.find(context, name());
+        Optional<FaultyCluster> healed;
         if (id == null) {
-            faulty.healAll();
+            healed = new Healer(context, name(), commands).run();
         } else {
+            FaultyCluster faulty = FaultyCluster.find(context, name());
             faulty.heal(id);
+            healed = Optional.of(faulty);
         }
         if (wait) {
-            faulty.awaitReady();
+            healed.ifPresent(FaultyCluster::awaitReady);
         }
-        return ExitCode.OK;
+        return healed.isPresent() ? ExitCode.OK : ExitCode.FAILED;
     }
 }
