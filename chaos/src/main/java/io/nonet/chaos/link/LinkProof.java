@@ -215,13 +215,14 @@ public final class LinkProof {
                 .toList();
         awaitWorking("after the fault, its links work", possible);
         int skipped = undisturbed.size() - possible.size();
-        return (undisturbed.isEmpty()
+        return (undisturbed.isEmpty() && !evidence.isEmpty()
                         ? "not verified, because other faults still affect all its links"
                         : possible.size() + " probes work as before")
-                + (skipped == 0
+                + deadLinks()
+                + (skipped == 0 ? "" : "; " + skipped + " not tried")
+                + (off.isEmpty() || skipped + dead == 0
                         ? ""
-                        : "; " + skipped + " not tried, because these machines are off: " + String.join(", ", off))
-                + deadLinks();
+                        : (skipped == 0 ? "; " : ", because ") + "these machines are off: " + String.join(", ", off));
     }
 
     /** Waits until all probes show working links; returns how long the slowest answer took. */
