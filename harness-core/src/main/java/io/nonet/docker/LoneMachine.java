@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
@@ -13,16 +14,13 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Versions;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
-import java.time.Duration;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A machine without a network, on which no agent runs. It is for the agents' commands, such as the one that parses a job file. */
 public final class LoneMachine implements AutoCloseable {
-    /** After this time it removes itself, in case this process was killed. */
-    private static final Duration LIFETIME = Duration.ofMinutes(30);
-
     private final TemporaryContainer container;
     private final Machine machine;
 
@@ -35,21 +33,29 @@ public final class LoneMachine implements AutoCloseable {
         NodeSpec node = new NodeSpec("lone", Role.NOMAD_SERVER);
         // The image names certificates that only the nodes of a cluster have.
         String environment = NodeFiles.versionVariable(Agent.NOMAD) + "=" + versions.nomad()
-                + "\nunset NOMAD_ADDR NOMAD_CACERT NOMAD_CLIENT_CERT NOMAD_CLIENT_KEY\n";
+                + "\nunset NOMAD_ADDR NOMAD_CACERT NOMAD_CLIENT_CERT NOMAD_CLIENT_KEY\n"
+                // A quarter of the time of so short a command would go into collecting garbage.
+                + "export GOGC=800\n";
         TemporaryContainer container = TemporaryContainer.create(
                 docker, MachineImage.id(docker, versions), settings -> settings.withEntrypoint(
-                                "sleep", Long.toString(LIFETIME.toSeconds()))
+                                "perl", "-e", CommandChannel.SERVER)
+                        // So it also ends if this process is killed.
+                        .withStdinOpen(true)
+                        .withStdInOnce(true)
+                        .withAttachStdin(true)
                         .withHostConfig(HostConfig.newHostConfig()
                                 .withNetworkMode("none")
                                 .withAutoRemove(true)
+                                // Its output has the jobs, with their secrets.
+                                .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
                                 .withCapAdd(Capability.SYS_PTRACE)));
         try {
             docker.startContainerCmd(container.id()).exec();
-            Machine machine =
-                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of()));
+            Machine machine = ChannelMachine.attach(
+                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of())));
             machine.write(List.of(new MachineFile(NodeFiles.ENVIRONMENT, environment, NodeFiles.PUBLIC)));
             return new LoneMachine(container, machine);
-        } catch (DockerException | MachineException e) {
+        } catch (DockerException | MachineException | IOException e) {
             container.close();
             throw new EnvironmentUnusableException(
                     "The engine cannot start a container: "

@@ -27,6 +27,9 @@ import java.util.function.Function;
 
 /** Runs {@code nonet try --dry-run}: examines each job file by itself, on one machine that belongs to no cluster. */
 record DryRunner(CliContext context, ScenarioSettings settings, TopologyOptions options, JobCluster cluster) {
+    /** More than most computers have processors: a job with Connect waits for a server to elect itself. */
+    private static final int AT_ONCE = 10;
+
     /** Prints the results, and returns the exit code. */
     int run(List<Path> given, Topology base, boolean asJson) {
         List<Path> paths = JobPaths.search(context.workingDirectory(), given);
@@ -48,7 +51,7 @@ record DryRunner(CliContext context, ScenarioSettings settings, TopologyOptions 
         Function<List<AdaptedJob>, FittedCluster> fit = cluster.fit(context, options, base);
         try (LoneMachine lone = JobCluster.start(context, base)) {
             Parallel.forEach(
-                    Math.min(8, 2 * Runtime.getRuntime().availableProcessors()),
+                    AT_ONCE,
                     JobFile.together(files),
                     file -> runs.put(file.name(), DryRun.of(file, lone.machine(), base, fit)));
         }
