@@ -12,6 +12,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Owner;
 import io.nonet.cluster.TopologyText;
+import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.digitalocean.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
@@ -115,7 +116,7 @@ record LocalState(Path path) {
      */
     void create(DropletCluster cluster, OperatorKey key) {
         try {
-            OwnerOnly.createFolders(path);
+            IgnoredFolder.create(path);
             Path temporary = path.resolve(CLUSTER + "." + cluster.run());
             OwnerOnly.write(temporary, cluster.json().getBytes(UTF_8));
             try {
@@ -150,7 +151,7 @@ record LocalState(Path path) {
     /** Replaces the description of the cluster in one atomic step. */
     void write(DropletCluster cluster) {
         try {
-            OwnerOnly.createFolders(path);
+            IgnoredFolder.create(path);
             OwnerOnly.replace(path.resolve(CLUSTER), PART, cluster.json().getBytes(UTF_8));
         } catch (IOException e) {
             throw EnvironmentUnusableException.unwritable("write in " + path, e);

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Agent;
@@ -420,7 +421,7 @@ public record ClusterDirectory(Path path) {
 
     public void deleteIfEmpty() {
         try {
-            deleteIfEmpty(path);
+            IgnoredFolder.deleteIfEmpty(path);
             Path parent = path.getParent();
             if (parent != null && parent.endsWith(".nonet")) {
                 deleteIfEmpty(parent);
@@ -440,7 +441,7 @@ public record ClusterDirectory(Path path) {
     /** Replaces a file of this folder atomically. The temporary file has a fixed name, so that {@link #delete} finds it if this process is killed. */
     public void write(Path file, byte[] content) {
         try {
-            OwnerOnly.createFolders(path);
+            IgnoredFolder.create(path);
             OwnerOnly.replace(file, NEXT, content);
         } catch (IOException e) {
             throw EnvironmentUnusableException.unwritable("write " + file, e);

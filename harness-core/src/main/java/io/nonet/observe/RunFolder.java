@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -32,6 +33,19 @@ public final class RunFolder {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /** Only what Nonet writes, since a user may have other files in a folder of this name. */
+    private static final String IGNORED = """
+            # Written by Nonet. Empty this file to commit runs.
+            /.gitignore
+            /[0-9]*T[0-9]*Z-*/
+            /latest
+            /index.html
+            /junit.xml
+            /open-test-report.xml
+            /summary.json
+            /summary.md
+            """;
+
     private final Path path;
     private boolean keepAttachments;
 
@@ -51,12 +65,21 @@ public final class RunFolder {
         String stem = TIME.format(clock.instant()) + "-" + toFolderName(name);
         try {
             Files.createDirectories(runs);
+            keepOutOfGit(runs);
             var folder = new RunFolder(createUnique(runs, stem));
             setLatest(runs, folder.path, Files::createSymbolicLink);
             return folder;
         } catch (IOException e) {
             throw new RunFileException(
                     runs.resolve(stem), "can't create the folder of the run: " + FileErrors.reason(e), e);
+        }
+    }
+
+    private static void keepOutOfGit(Path runs) throws IOException {
+        try {
+            Files.writeString(runs.resolve(".gitignore"), IGNORED, StandardOpenOption.CREATE_NEW);
+        } catch (FileAlreadyExistsException expected) {
+            // That of an earlier run, or the user's.
         }
     }
 
@@ -70,6 +93,19 @@ public final class RunFolder {
             return Optional.of(folder).filter(Files::isDirectory);
         } catch (IOException | InvalidPathException e) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Makes {@code latest} point to this folder again.
+     *
+     * @throws RunFileException if that fails
+     */
+    public void makeLatest() {
+        try {
+            setLatest(requireNonNull(path.getParent(), "parent"), path, Files::createSymbolicLink);
+        } catch (IOException e) {
+            throw new RunFileException(path, "can't make this run the latest: " + FileErrors.reason(e), e);
         }
     }
 

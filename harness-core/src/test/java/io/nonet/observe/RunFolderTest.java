@@ -90,7 +90,7 @@ class RunFolderTest {
                     .isDirectory());
             assertThat(RunFolder.latest(runs))
                     .hasValueSatisfying(latest -> assertThat(folders).contains(latest));
-            assertThat(names(runs)).hasSize(21).contains("latest");
+            assertThat(names(runs)).hasSize(22).contains("latest", ".gitignore");
         } finally {
             threads.shutdownNow();
         }
@@ -105,7 +105,7 @@ class RunFolderTest {
         // Relative, so that the folder of all runs can be moved or packed.
         assertThat(Files.readSymbolicLink(latest)).isEqualTo(Path.of(second.runId()));
         assertThat(RunFolder.latest(runs)).contains(second.path().toRealPath());
-        assertThat(names(runs)).noneMatch(name -> name.startsWith("."));
+        assertThat(names(runs)).filteredOn(name -> name.startsWith(".")).containsExactly(".gitignore");
     }
 
     @Test

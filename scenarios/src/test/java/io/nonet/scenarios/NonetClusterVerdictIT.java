@@ -56,7 +56,9 @@ class NonetClusterVerdictIT {
             System.setProperties(before);
         }
         try (Stream<Path> found = Files.list(runs)) {
-            return found.filter(run -> !run.endsWith("latest")).sorted().toList();
+            return found.filter(run -> Files.isDirectory(run) && !run.endsWith("latest"))
+                    .sorted()
+                    .toList();
         }
     }
 
