@@ -27,6 +27,8 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
     private static final String UP = "up: first container started to ready, ms";
     private static final String BARE = "bare: first process started to ready, ms";
 
+    private static final String RATIO = "containers / bare, ratio of medians";
+
     public static void main(String[] arguments) throws Exception {
         int runs = Integer.parseInt(arguments[2]);
         boolean bare = arguments[3].equals("yes");
@@ -40,7 +42,15 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
             }
         }
         List<BootBench> benches = clusters.stream()
-                .map(words -> new BootBench(Path.of(arguments[0]), Path.of(arguments[1]), folder, words, new Figures()))
+                .map(words -> {
+                    boolean isOther = words.size() > 1 && words.get(0).equals("--program");
+                    return new BootBench(
+                            Path.of(isOther ? words.get(1) : arguments[0]).toAbsolutePath(),
+                            Path.of(arguments[1]),
+                            folder,
+                            words.subList(isOther ? 2 : 0, words.size()),
+                            new Figures());
+                })
                 .toList();
         BootBench bench = benches.get(0);
         for (int run = 1; run <= runs; run++) {
@@ -56,7 +66,10 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
         for (BootBench other : benches.subList(1, benches.size())) {
             ObjectNode own = other.json();
             own.put("ratio of medians to the first cluster, typed to ready", median(own, TYPED) / median(json, TYPED));
-            json.set("vs " + String.join(" ", other.upArguments), own);
+            if (bare) {
+                own.put(RATIO, median(own, UP) / median(json, BARE));
+            }
+            json.set("vs " + String.join(" ", clusters.get(benches.indexOf(other))), own);
         }
         System.out.println(json.toPrettyString());
     }
@@ -142,9 +155,7 @@ record BootBench(Path nonet, Path programs, Path folder, List<String> upArgument
         ObjectNode json = figures.json();
         if (json.has(BARE)) {
             double up = json.get(UP).get("median").asDouble();
-            json.put(
-                    "containers / bare, ratio of medians",
-                    up / json.get(BARE).get("median").asDouble());
+            json.put(RATIO, up / json.get(BARE).get("median").asDouble());
         }
         return json;
     }

@@ -51,7 +51,7 @@ public final class DockerProvisioner implements Provisioner {
     /** Two simultaneous launches may pick the same free subnet. The engine refuses the second, which then tries the next subnet. */
     private static final int ATTEMPTS = 8;
     /** The number of containers that start in parallel. With more, the engine only waits for its own locks. */
-    private static final int PARALLEL = 6;
+    private static final int PARALLEL = 9;
 
     private final Map<String, String> extraLabels;
     private final Set<Versions> preparedImages = ConcurrentHashMap.newKeySet();
