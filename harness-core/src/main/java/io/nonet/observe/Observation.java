@@ -656,6 +656,7 @@ public sealed interface Observation {
          * @param asked each request and check, such as {@code GET /health of service web}
          * @param notChecked what nobody checked
          * @param singles how each group with a single instance fared
+         * @param conditions empty in runs of earlier releases
          */
         public record Details(
                 String job,
@@ -663,14 +664,43 @@ public sealed interface Observation {
                 List<String> asked,
                 List<String> notChecked,
                 List<Finding> findings,
-                List<Single> singles) {
+                List<Single> singles,
+                Optional<Conditions> conditions) {
             public Details {
+                requireNonNull(conditions, "conditions");
                 requireNonNull(job, "job");
                 requireNonNull(file, "file");
                 asked = List.copyOf(asked);
                 notChecked = List.copyOf(notChecked);
                 findings = List.copyOf(findings);
                 singles = List.copyOf(singles);
+            }
+
+            public Details(
+                    String job,
+                    String file,
+                    List<String> asked,
+                    List<String> notChecked,
+                    List<Finding> findings,
+                    List<Single> singles) {
+                this(job, file, asked, notChecked, findings, singles, Optional.empty());
+            }
+        }
+
+        /**
+         * Where and how a disturbance was tried.
+         *
+         * @param mayFail which requests may fail, and why, such as {@code some (crash)}
+         * @param cluster its shape in words
+         * @param run the id of the run that has its steps; empty if none was recorded
+         * @param togetherWith the other disturbances of the same round
+         */
+        public record Conditions(String mayFail, String cluster, Optional<String> run, List<String> togetherWith) {
+            public Conditions {
+                requireNonNull(mayFail, "mayFail");
+                requireNonNull(cluster, "cluster");
+                requireNonNull(run, "run");
+                togetherWith = List.copyOf(togetherWith);
             }
         }
 

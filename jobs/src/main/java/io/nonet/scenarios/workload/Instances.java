@@ -29,6 +29,9 @@ public final class Instances implements AutoCloseable {
     /** Pause between two queries, so that a burst of changes needs only a few. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
+    /** Each query to an agent that is down costs a TLS handshake. */
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+
     private final ConsulClient consul;
     private final String service;
     private final Predicate<ServiceInstance> passes;
@@ -38,6 +41,8 @@ public final class Instances implements AutoCloseable {
 
     private final RepeatedWork polling;
     private BlockingQuery query = BlockingQuery.starting(LONGEST_QUERY);
+
+    private long nextQuery;
 
     private Instances(ConsulClient consul, String service, Predicate<ServiceInstance> passes, Timeline timeline) {
         this.consul = consul.with(Consistency.CONSISTENT);
@@ -70,6 +75,9 @@ public final class Instances implements AutoCloseable {
     }
 
     private void poll() {
+        if (timeline.nanos() < nextQuery) {
+            return;
+        }
         try {
             Answer<List<ServiceInstance>> answer = consul.health().service(service, query);
             boolean outdated = answer.metadata().index() < query.index();
@@ -81,6 +89,7 @@ public final class Instances implements AutoCloseable {
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
             // Agent or servers are down: clients go on with the last answer.
+            nextQuery = timeline.nanos() + AFTER_FAILURE.toNanos();
             query = BlockingQuery.starting(LONGEST_QUERY);
         }
     }

@@ -10,6 +10,7 @@ import io.nonet.docker.internal.RegistryLogin;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
 import io.nonet.jobs.internal.image.PauseImage;
+import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -54,22 +55,13 @@ final class JobImages {
         JobImages images = new JobImages(cluster, file);
         JobEditor editor = new JobEditor(spec);
         for (TaskBlock task : job.tasks()) {
-            imageOf(task).ifPresent(image -> images.provide(task, image, editor));
+            TaskImages.of(task).ifPresent(image -> images.provide(task, image, editor));
         }
         EnvoyImages.provide(cluster, spec);
         if (job.groups().stream().anyMatch(JobImages::needsPause)) {
             PauseImage.provide(cluster);
         }
         return editor.spec();
-    }
-
-    /** Empty for other drivers, for a stand-in, and where Nomad loads the image from an archive. Nomad drops a scheme. */
-    static Optional<String> imageOf(TaskBlock task) {
-        DriverSettings settings = task.settings().get();
-        return settings.resolvedImage()
-                .filter(name -> task.driver().equals("docker") && !settings.loadsImage())
-                .filter(name -> !name.isEmpty() && !name.equals(StandIns.IMAGE))
-                .map(name -> name.replaceFirst("^https://", ""));
     }
 
     private static boolean needsPause(GroupBlock group) {

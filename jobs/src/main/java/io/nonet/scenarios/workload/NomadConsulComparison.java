@@ -9,19 +9,15 @@ import io.nonet.client.Member;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Bound;
-import io.nonet.observe.Observation;
-import io.nonet.observe.Observation.AllocationChanged;
-import io.nonet.observe.Observation.DeploymentChanged;
-import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.topology.internal.VaultServer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -55,8 +51,7 @@ public class NomadConsulComparison implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2 * 5);
 
     private final Cluster cluster;
-    /** The last observation by the id of its allocation, node or deployment. */
-    private final Map<String, Observation> lastRecorded = new HashMap<>();
+    private final NomadChanges changes;
 
     private final ProblemAges<Mismatch> ages = new ProblemAges<>();
     private final JobServiceCache services = new JobServiceCache(this::spec);
@@ -67,6 +62,7 @@ public class NomadConsulComparison implements AutoCloseable {
 
     NomadConsulComparison(Cluster cluster) {
         this.cluster = cluster;
+        this.changes = new NomadChanges(cluster);
         this.gap = new LongestGap(cluster.timeline().nanos());
         this.polling = RepeatedWork.start(PAUSE, List.of(this::compareIfAnswered));
     }
@@ -127,7 +123,7 @@ public class NomadConsulComparison implements AutoCloseable {
                         .filter(Member::isAlive)
                         .map(Member::name)
                         .collect(toSet());
-        recordChanges(allocations, nodes, nomad.deployments().list());
+        changes.record(allocations, nodes, nomad.deployments().list());
         updateAges(new NomadConsulSnapshot(allocations, registered, ready, alive, instances).mismatches(), nanos);
         compared += instances.size();
     }
@@ -143,37 +139,6 @@ public class NomadConsulComparison implements AutoCloseable {
             ages.discount(RETRY_DELAY);
         }
         unanswered = false;
-    }
-
-    /** Records allocations, nodes and deployments that are new or have changed. */
-    private void recordChanges(List<Allocation> allocations, List<NodeStub> nodes, List<Deployment> deployments) {
-        nodes.forEach(node -> recordIfNew(
-                node.id(), new NodeRegistered(node.name(), node.status(), node.isEligible(), node.drain())));
-        deployments.forEach(deployment -> recordIfNew(
-                deployment.id(),
-                new DeploymentChanged(
-                        deployment.id(),
-                        deployment.jobId(),
-                        deployment.jobVersion(),
-                        deployment.status(),
-                        deployment.statusDescription())));
-        allocations.forEach(allocation -> recordIfNew(
-                allocation.id(),
-                new AllocationChanged(
-                        allocation.id(),
-                        allocation.jobId(),
-                        allocation.taskGroup(),
-                        allocation.nodeName(),
-                        allocation.desiredStatus(),
-                        allocation.clientStatus(),
-                        // Nomad leaves it empty in lists.
-                        Optional.of(allocation.previousAllocation()).filter(id -> !id.isEmpty()))));
-    }
-
-    private void recordIfNew(String id, Observation now) {
-        if (!now.equals(lastRecorded.put(id, now))) {
-            cluster.timeline().record(now);
-        }
     }
 
     /** All instances in Consul, without the agents' own services. */

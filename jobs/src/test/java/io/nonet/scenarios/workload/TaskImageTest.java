@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.image.ClusterImages;
+import io.nonet.jobs.internal.image.TaskImages;
 import io.nonet.jobs.internal.model.DriverSettings.Login;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
@@ -37,7 +38,7 @@ class TaskImageTest {
         task.putObject("Env").put("REGISTRY", "r.io");
         task.putObject("Meta").put("version", "$1");
 
-        assertThat(JobImages.imageOf(block(task))).contains("r.io/shop:$1-${attr.cpu.arch}");
+        assertThat(TaskImages.of(block(task))).contains("r.io/shop:$1-${attr.cpu.arch}");
     }
 
     @Test
@@ -61,8 +62,8 @@ class TaskImageTest {
         ObjectNode loaded = task("docker", "shop");
         loaded.withObject("/Config").put("load", "shop.tar");
 
-        assertThat(JobImages.imageOf(block(loaded))).isEmpty();
-        assertThat(JobImages.imageOf(block(task("exec", "shop")))).isEmpty();
+        assertThat(TaskImages.of(block(loaded))).isEmpty();
+        assertThat(TaskImages.of(block(task("exec", "shop")))).isEmpty();
     }
 
     private static ObjectNode task(String driver, String image) {

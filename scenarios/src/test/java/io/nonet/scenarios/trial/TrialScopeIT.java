@@ -47,7 +47,9 @@ class TrialScopeIT {
                 .as("the run keeps the round")
                 .singleElement()
                 .satisfies(round -> assertThat(RoundJudge.verdicts(RoundJson.read(round)))
-                        .containsExactly(result.disturbances().get(0)));
+                        .usingRecursiveComparison()
+                        .ignoringFieldsMatchingRegexes(".*conditions")
+                        .isEqualTo(result.disturbances().subList(0, 1)));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.PullError;
 import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.junit.Story;
+import io.nonet.observe.Timeline;
 import io.nonet.topology.Driver;
 import java.time.Duration;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class ClusterImages {
             if (local.filter(image -> !image.isPulled() || runs(image, architecture))
                     .isEmpty()) {
                 RegistryLogins found = logins.apply(new RegistryLogins(name)).addUsers(System.getenv());
-                Optional<String> error = pull(host, name, found);
+                Optional<String> error = pull(cluster.timeline(), host, name, found);
                 if (error.isPresent() && local.isEmpty()) {
                     String more = lines(found.problems().stream());
                     return pullOnClients(name, names, error.get(), more, architecture);
@@ -159,11 +160,9 @@ public final class ClusterImages {
         }
     }
 
-    private Optional<String> pull(HostImages host, ImageName name, RegistryLogins found) {
+    static Optional<String> pull(Timeline timeline, HostImages host, ImageName name, RegistryLogins found) {
         return Progress.step(
-                cluster.timeline(),
-                "pull " + name + " with your Docker",
-                progress -> host.pull(name, found.found(), progress));
+                timeline, "pull " + name + " with your Docker", progress -> host.pull(name, found.found(), progress));
     }
 
     private boolean copy(ImageTransfer transfer, ImageName name) {

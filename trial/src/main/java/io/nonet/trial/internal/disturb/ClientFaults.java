@@ -38,11 +38,17 @@ final class ClientFaults {
         });
     }
 
-    /** A leader that has never heard from a client waits minutes for it. */
+    /**
+     * A leader that has never heard from a client waits minutes for it. Any heartbeat since the trial began will do, unless the user has a
+     * limit for outages: that must hold for the longest, which begins just after a heartbeat.
+     */
     static void awaitHeartbeats(Stage stage, Away away) {
-        stage.story.await("wait for a heartbeat of " + away.name(), Polling.SOON.multipliedBy(2), () -> new Heartbeats(
-                        stage.cluster, stage.story)
-                .await(away.clients()));
+        stage.story.await("wait for a heartbeat of " + away.name(), Polling.SOON.multipliedBy(2), () -> {
+            Heartbeats heartbeats = stage.limits.maxOutage().isPresent()
+                    ? new Heartbeats(stage.cluster, stage.story)
+                    : stage.setup.heartbeats();
+            heartbeats.await(away.clients());
+        });
     }
 
     static void awaitReplaced(Stage stage, Away away) {

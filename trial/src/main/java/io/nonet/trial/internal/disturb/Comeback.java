@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Waits for the jobs to recover from a disturbance, and notes where they do not. */
@@ -38,9 +39,18 @@ public final class Comeback {
     }
 
     /** Waits until the jobs are healthy and requests succeed. Returns why the jobs are not healthy; empty if they are. */
-    public Optional<String> awaitBack() {
-        Optional<String> unhealthy =
-                jobs.awaitHealthy("the jobs are healthy again and stay so", limits.extend(Waits.RECOVERY));
+    Optional<String> awaitBack() {
+        long now = setup.cluster().timeline().nanos();
+        return awaitBack(() -> now);
+    }
+
+    /** The same if the jobs were watched: the time since anything last happened to them counts as healthy. */
+    public Optional<String> awaitBack(LongSupplier lastChange) {
+        Optional<String> unhealthy = jobs.awaitHealthy(
+                "the jobs are healthy again and stay so",
+                limits.extend(Waits.RECOVERY),
+                setup.clients().probes(),
+                lastChange);
         awaitRequests("requests succeed again", unhealthy.isEmpty());
         return unhealthy;
     }

@@ -43,6 +43,13 @@ public interface Disturber {
         };
     }
 
+    /** That of a round. Only those that are an {@link AgentLoss} can share one. */
+    static Disturber of(List<Disturbance> round) {
+        return round.size() == 1
+                ? of(round.get(0))
+                : new LostAgents(round.stream().map(one -> (AgentLoss) of(one)).toList());
+    }
+
     /** What it does to jobs, and so what may fail. */
     Impact impact();
 
@@ -57,6 +64,11 @@ public interface Disturber {
     /** The nodes that it needs and a topology lacks, such as {@code 2 nomad-clients}; see {@link NodeNeeds}. */
     default Optional<String> lackIn(Topology topology) {
         return Optional.empty();
+    }
+
+    /** Whether it would show something else with fewer servers, or with those of Consul and Nomad on the same machines. */
+    default boolean needsAllServers() {
+        return false;
     }
 
     /** Why it would affect nothing, in words that follow "because"; empty if it would. */

@@ -62,18 +62,36 @@ public final class FaultSteps {
      * healed, since a check may need the cluster.
      */
     void withClusterFault(Fault fault, Runnable untilCoped) {
-        inject(fault, proof -> {
+        duringClusterFaults(List.of(fault), untilCoped);
+        awaitCluster();
+    }
+
+    /** The same for several at once, without the wait for the cluster. */
+    void duringClusterFaults(List<Fault> faults, Runnable untilCoped) {
+        inject(faults, proof -> {
             untilCoped.run();
             notes.tookEffect(proof);
             waits.hold("the jobs have run with the fault for " + SHORTEST_FAULT.toSeconds() + " s", SHORTEST_FAULT);
             hold();
             check.end();
         });
-        awaitCluster();
     }
 
     /** Injects faults in their order, and heals them together, since their targets need each other to start. The action holds them. */
     void withFaults(List<Fault> faults, String what, Runnable meanwhile) {
+        inject(faults, proof -> {
+            notes.tookEffect(what);
+            meanwhile.run();
+            check.awaitRun();
+        });
+        awaitCluster();
+    }
+
+    private void inject(List<Fault> faults, Consumer<String> meanwhile) {
+        if (faults.size() == 1) {
+            inject(faults.get(0), meanwhile);
+            return;
+        }
         List<Injection> injections = new ArrayList<>();
         try {
             injectedAt = cluster.timeline().nanos();
@@ -81,22 +99,25 @@ public final class FaultSteps {
                     "inject the faults",
                     () -> faults.forEach(
                             fault -> injections.add(Chaos.on(cluster).inject(fault))));
-            story.step("prove the faults", () -> Parallel.forEach(injections, Injection::awaitEffect));
+            List<String> proofs = story.step(
+                    "prove the faults",
+                    () -> Parallel.map(injections, one -> words(one.fault()) + ": " + one.awaitEffect()));
             provedAt = cluster.timeline().nanos();
-            notes.tookEffect(what);
-            meanwhile.run();
-            check.awaitRun();
+            meanwhile.accept(String.join("; ", proofs));
             heldUntil = cluster.timeline().nanos();
         } finally {
             story.step("heal the faults", () -> injections.forEach(Injection::heal));
         }
         healedAt = cluster.timeline().nanos();
         story.step("prove that they are healed", () -> injections.forEach(Injection::awaitHealed));
-        awaitCluster();
+    }
+
+    private static String words(Fault fault) {
+        return fault.kind() + " on " + String.join(", ", fault.targets());
     }
 
     private Injection inject(Fault fault, Consumer<String> meanwhile) {
-        String what = fault.kind() + " on " + String.join(", ", fault.targets());
+        String what = words(fault);
         try (Injection injection =
                 story.step("inject " + what, () -> Chaos.on(cluster).inject(fault))) {
             injectedAt = injection.orderedAt();
@@ -111,7 +132,7 @@ public final class FaultSteps {
         }
     }
 
-    private void awaitCluster() {
+    void awaitCluster() {
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));
         evaluateSkippedJobs();

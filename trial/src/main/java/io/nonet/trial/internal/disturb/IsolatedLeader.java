@@ -23,10 +23,16 @@ record IsolatedLeader(Agent agent) implements Disturber {
     }
 
     @Override
+    public boolean needsAllServers() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         AgentSystem system = LeaderFaults.system(stage, agent);
         NodeSpec leader = LeaderFaults.leader(stage, system);
-        LeaderFaults.untilNewLeader(
-                stage, system, leader, NetworkFault.drop(Partition.isolate(stage.cluster.topology(), leader.name())));
+        stage.faults.withClusterFault(
+                NetworkFault.drop(Partition.isolate(stage.cluster.topology(), leader.name())),
+                () -> LeaderFaults.awaitSuccessor(stage, system, leader));
     }
 }

@@ -33,16 +33,11 @@ final class LeaderFaults {
         if (!agreedLeader(stage, nomad).equals(client)) {
             return;
         }
-        List<NodeSpec> others = nomad.servers().stream()
-                .filter(server -> !server.equals(client))
-                .toList();
         Fault stop = new ProcessFault(client.name(), Service.NOMAD, Action.KILL);
         try (Injection injection =
                 stage.story.step("move Nomad's leadership away from " + client.name(), () -> Chaos.on(stage.cluster)
                         .inject(stop))) {
-            stage.waits.forCluster(
-                    "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !nomad.leader(others)
-                            .equals(client)));
+            awaitSuccessor(stage, nomad, client);
             injection.heal();
             injection.awaitHealed();
         }
@@ -55,16 +50,14 @@ final class LeaderFaults {
         return agent == Agent.CONSUL ? stage.cluster.consulSystem() : stage.cluster.nomadSystem();
     }
 
-    static void untilNewLeader(Stage stage, AgentSystem system, NodeSpec leader, Fault fault) {
+    static void awaitSuccessor(Stage stage, AgentSystem system, NodeSpec leader) {
         List<NodeSpec> others = system.servers().stream()
                 .filter(server -> !server.equals(leader))
                 .toList();
 
-        stage.faults.withClusterFault(
-                fault,
-                () -> stage.waits.forCluster(
-                        "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !system.leader(others)
-                                .equals(leader))));
+        stage.waits.forCluster(
+                "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !system.leader(others)
+                        .equals(leader)));
     }
 
     static NodeSpec leader(Stage stage, AgentSystem system) {

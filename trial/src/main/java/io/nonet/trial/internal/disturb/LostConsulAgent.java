@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Trait;
 import java.util.Optional;
 
 /** Kills a client's Consul agent until Consul has noticed it. */
-final class LostConsulAgent implements Disturber {
+final class LostConsulAgent implements AgentLoss {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT, Trait.HITS_CLIENT);
@@ -22,14 +22,16 @@ final class LostConsulAgent implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
+    public Victim pick(Stage stage) {
         String client = stage.victims.pickClient(any -> true).name();
-        stage.faults.withClusterFault(
+        return new Victim(
                 new ProcessFault(client, Service.CONSUL, ProcessFault.Action.KILL),
                 () -> stage.waits.forCluster(
                         "Consul reports " + client + " as failed",
                         Waits.RECOVERY,
-                        Waits.that(() -> stage.cluster.consul().agent().members().stream()
+                        Waits.that(() -> stage.cluster.topology().consulServers().stream()
+                                .filter(server -> !server.name().equals(client))
+                                .flatMap(server -> stage.cluster.consul(server).agent().members().stream())
                                 .noneMatch(member -> member.name().equals(client) && member.isAlive()))));
     }
 }

@@ -24,6 +24,11 @@ final class LostDatagrams implements Disturber {
     }
 
     @Override
+    public boolean needsAllServers() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         Partition links = ClientFaults.links(stage, stage.victims.pickClient(any -> true));
         Scope datagrams = new Scope(Scope.Protocols.UDP, Scope.Services.ALL);

@@ -10,7 +10,7 @@ import io.nonet.trial.internal.round.Kind;
 import java.util.Optional;
 
 /** Kills the leader of Consul or Nomad until there is another. */
-record LostLeader(Agent agent) implements Disturber {
+record LostLeader(Agent agent) implements AgentLoss {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);
@@ -22,10 +22,11 @@ record LostLeader(Agent agent) implements Disturber {
     }
 
     @Override
-    public void run(Stage stage) {
+    public Victim pick(Stage stage) {
         AgentSystem system = LeaderFaults.system(stage, agent);
         NodeSpec leader = LeaderFaults.leader(stage, system);
-        LeaderFaults.untilNewLeader(
-                stage, system, leader, new ProcessFault(leader.name(), system.service(), ProcessFault.Action.KILL));
+        return new Victim(
+                new ProcessFault(leader.name(), system.service(), ProcessFault.Action.KILL),
+                () -> LeaderFaults.awaitSuccessor(stage, system, leader));
     }
 }

@@ -17,6 +17,11 @@ final class PowerOutage implements Disturber {
     }
 
     @Override
+    public boolean needsAllServers() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         List<NodeSpec> nodes = stage.cluster.topology().nodes();
         List<Task> before = PowerLoss.tasksOn(stage, nodes);

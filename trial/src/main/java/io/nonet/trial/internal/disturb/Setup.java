@@ -6,6 +6,7 @@ import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.observe.Disks;
+import io.nonet.trial.internal.observe.Heartbeats;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -32,6 +33,7 @@ public record Setup(
         TrialJobs jobs,
         Clients clients,
         Disks disks,
+        Heartbeats heartbeats,
         Limits limits,
         Optional<String> service,
         Optional<JobCheck> check,
@@ -52,7 +54,7 @@ public record Setup(
      */
     public Map<ServiceProbe, String> awaitRequests(String what, Duration limit, long since) {
         Map<ServiceProbe, String> failing = new LinkedHashMap<>();
-        if (!clients.sendsAny()) {
+        if (clients.probes().isEmpty()) {
             return failing;
         }
         long justNow = cluster.timeline().nanos() - Requests.LONG_ENOUGH.toNanos();

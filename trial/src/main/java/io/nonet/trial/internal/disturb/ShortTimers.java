@@ -68,7 +68,7 @@ public final class ShortTimers implements AutoCloseable {
         // A template that gets a new certificate at each start of the agent restarts its task within its splay.
         new Waits(cluster.timeline()).hold("templates were rendered again", LEASE);
         return wereHealthy
-                && jobs.awaitHealthy("the jobs are healthy and stay so", Waits.RECOVERY)
+                && jobs.awaitHealthy("the jobs are healthy and stay so", Waits.RECOVERY, List.of())
                         .isEmpty();
     }
 

@@ -14,6 +14,7 @@ import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.Substitutes;
@@ -22,7 +23,12 @@ import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,6 +106,20 @@ public final class TrialJob {
                 .orElse(Set.of());
         return group.block().volumes().stream()
                 .allMatch(volume -> group.block().namesOf(volume).stream().anyMatch(offered::contains));
+    }
+
+    /**
+     * How long it must stay healthy: until its checks would have noticed a failure. Clients that ask the same notice it at once, so with them
+     * a check that runs seldom costs no time.
+     */
+    Duration stableTime(Collection<ServiceProbe> probes) {
+        Duration byChecks = new JobTimes(spec()).look();
+        boolean isAsked = groups.stream()
+                .allMatch(group -> !group.services().isEmpty()
+                        && group.services().stream()
+                                .allMatch(service -> service.checks().isEmpty()
+                                        || probes.stream().anyMatch(probe -> probe.coversChecksOf(service))));
+        return isAsked ? Collections.min(List.of(byChecks, Requests.LATELY)) : byChecks;
     }
 
     public boolean deploymentMayHang() {

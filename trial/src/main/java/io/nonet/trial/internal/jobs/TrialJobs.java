@@ -17,8 +17,10 @@ import io.nonet.scenarios.workload.StartWatch;
 import io.nonet.scenarios.workload.TaskEndedException;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Reach;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
@@ -136,11 +139,11 @@ public final class TrialJobs {
     /**
      * Starts the jobs, and waits until they are healthy, or done if they are batch jobs.
      *
-     * @param awaitsDeployments whether also to wait until these have ended
+     * @param probes what Nonet's clients will ask
      * @return why a job does not start; empty if all did
      * @throws JobFileException if the cluster has no room for all jobs together
      */
-    public Optional<String> start(boolean awaitsDeployments) {
+    public Optional<String> start(Collection<ServiceProbe> probes) {
         for (List<TrialJob> wave : waves(all, TrialJob::looksUp)) {
             wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
             for (TrialJob job : wave) {
@@ -158,11 +161,13 @@ public final class TrialJobs {
                 cluster, all.stream().filter(job -> !job.isBatch()).toList());
         Optional<String> problem = lasting.all.isEmpty()
                 ? Optional.empty()
-                : lasting.awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY);
-        if (problem.isEmpty() && awaitsDeployments) {
-            all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
-        }
+                : lasting.awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY, probes);
         return problem.map(words -> "The job does not stay healthy: " + words);
+    }
+
+    /** Call it between the start and a disturbance; see {@link #awaitDeploymentEnd}. */
+    public void awaitDeployments() {
+        all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
     }
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
@@ -216,17 +221,25 @@ public final class TrialJobs {
     /**
      * Waits until all jobs are healthy, and stay so until their checks would have noticed a failure.
      *
+     * @param probes what Nonet's clients ask
      * @return what is still missing at the limit, or once Nomad has given a job up
      */
-    public Optional<String> awaitHealthy(String what, Duration limit) {
+    public Optional<String> awaitHealthy(String what, Duration limit, Collection<ServiceProbe> probes) {
+        long now = cluster.timeline().nanos();
+        return awaitHealthy(what, limit, probes, () -> now);
+    }
+
+    /** The same for jobs that somebody has watched: the time since the last change counts. */
+    public Optional<String> awaitHealthy(
+            String what, Duration limit, Collection<ServiceProbe> probes, LongSupplier lastChange) {
         Duration stableFor = all.stream()
-                .map(job -> new JobTimes(job.spec()).look())
+                .map(job -> job.stableTime(probes))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         Duration extended =
                 limit.plusSeconds(all.stream().mapToInt(TrialJob::count).sum());
         try {
-            return waits.until(what, extended, stableFor, () -> {
+            return waits.until(what, extended, stableFor, lastChange, () -> {
                 Optional<String> missing = all.stream()
                         .flatMap(job -> job.shortcomings().stream())
                         .reduce((some, more) -> some + "; " + more);

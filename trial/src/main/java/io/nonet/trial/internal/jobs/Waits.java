@@ -10,6 +10,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** The waits of a trial. Each records what it waits for and for how long, and now and then what is still missing. */
@@ -18,6 +19,11 @@ public record Waits(Timeline timeline) {
     public static final Duration RECOVERY = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** After so many a wait is for a timer, and looking less often leaves the processors to the jobs. */
+    private static final int QUICK_LOOKS = 10;
+
+    private static final Duration LATER_PAUSE = Duration.ofMillis(500);
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(15);
     private static final int LONGEST_REPORT = 300;
 
@@ -42,12 +48,19 @@ public record Waits(Timeline timeline) {
      * @throws InconclusiveException if the agents did not answer at the limit
      */
     public Optional<String> until(String what, Duration limit, Duration stableFor, Condition condition) {
+        long now = timeline.nanos();
+        return until(what, limit, stableFor, () -> now, condition);
+    }
+
+    /** @param lastChange when somebody who has watched for longer last saw a change; the time since then counts as stable */
+    Optional<String> until(
+            String what, Duration limit, Duration stableFor, LongSupplier lastChange, Condition condition) {
         Duration total = limit.plus(stableFor);
         return new Story(timeline).await("wait until " + what, total, () -> {
-            Poll poll = new Poll(condition, stableFor);
+            Poll poll = new Poll(condition, stableFor, lastChange);
             try {
                 Polling.await(what, total.plus(PAUSE))
-                        .pollInterval(PAUSE)
+                        .pollInterval((count, last) -> count > QUICK_LOOKS && !limit.isZero() ? LATER_PAUSE : PAUSE)
                         .pollInSameThread()
                         .dontCatchUncaughtExceptions()
                         .until(poll::holds);
@@ -87,13 +100,15 @@ public record Waits(Timeline timeline) {
     private final class Poll {
         private final Condition condition;
         private final Duration stableFor;
-        private long lastMissing = timeline.nanos();
+        private final LongSupplier lastChange;
+        private long lastMissing;
         private long lastReport = timeline.nanos();
         private String missing = "";
         private boolean unanswered;
         private boolean hasHeld;
 
-        Poll(Condition condition, Duration stableFor) {
+        Poll(Condition condition, Duration stableFor, LongSupplier lastChange) {
+            this.lastChange = lastChange;
             this.condition = condition;
             this.stableFor = stableFor;
         }
@@ -101,14 +116,18 @@ public record Waits(Timeline timeline) {
         boolean holds() {
             Optional<String> now = look();
             if (now.isEmpty()) {
-                hasHeld = timeline.since(lastMissing).compareTo(stableFor) >= 0;
+                hasHeld = timeline.since(Math.max(lastMissing, lastChange.getAsLong()))
+                                .compareTo(stableFor)
+                        >= 0;
                 return hasHeld;
             }
             missing = now.get();
             lastMissing = timeline.nanos();
             if (!missing.isEmpty() && timeline.since(lastReport).compareTo(BETWEEN_REPORTS) > 0) {
                 lastReport = lastMissing;
-                String redacted = timeline.redaction().apply(missing);
+                String redacted = unanswered
+                        ? "an agent does not answer yet"
+                        : timeline.redaction().apply(missing);
                 timeline.record(new LogLine("nonet", "wait", Phrases.shortened(redacted, LONGEST_REPORT)));
             }
             return false;

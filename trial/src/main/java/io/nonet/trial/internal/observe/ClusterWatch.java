@@ -12,7 +12,9 @@ import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,7 +26,11 @@ public final class ClusterWatch implements AutoCloseable {
     /** As long as a result allows for a busy machine. */
     private static final Duration LONGEST_STALL = Duration.ofSeconds(2);
 
+    /** All that watch now. They share Nonet's process, so only the first measures that. */
+    private static final Queue<ClusterWatch> OPEN = new ConcurrentLinkedQueue<>();
+
     private final Cluster cluster;
+    private final HostLoad ofNonet = HostLoad.ofNonet();
     private final Predicate<String> isDisturbed;
     private final Set<String> readyClients;
     private final AtomicReference<Optional<String>> trouble = new AtomicReference<>(Optional.empty());
@@ -34,7 +40,6 @@ public final class ClusterWatch implements AutoCloseable {
     /** @param control does a little work on the cluster's host */
     public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed, Supplier<Optional<Relay.Work>> control) {
         HostLoad ofCluster = HostLoad.ofCluster();
-        HostLoad ofNonet = HostLoad.ofNonet();
         this.cluster = cluster;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()
@@ -48,7 +53,15 @@ public final class ClusterWatch implements AutoCloseable {
                         this::tick,
                         this::lookAtClients,
                         () -> control.get().flatMap(ofCluster::add).ifPresent(this::saw),
-                        () -> ofNonet.add(HostLoad.workHere(cluster.timeline())).ifPresent(this::saw)));
+                        this::measureNonet));
+        OPEN.add(this);
+    }
+
+    private void measureNonet() {
+        if (equals(OPEN.peek())) {
+            Relay.Work work = HostLoad.workHere(cluster.timeline());
+            OPEN.forEach(watch -> watch.ofNonet.add(work).ifPresent(watch::saw));
+        }
     }
 
     private void tick() {
@@ -95,6 +108,10 @@ public final class ClusterWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        polling.close();
+        try {
+            polling.close();
+        } finally {
+            OPEN.remove(this);
+        }
     }
 }

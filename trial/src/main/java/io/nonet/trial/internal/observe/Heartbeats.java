@@ -19,7 +19,7 @@ public final class Heartbeats {
     private final Cluster cluster;
     private final Story story;
     private long term;
-    /** When the leader of this term was last seen, on the timeline. */
+    /** When the leader of this term was first seen, on the timeline. */
     private long termSeenAt;
 
     /** Remembers the leader's term. */
@@ -62,8 +62,10 @@ public final class Heartbeats {
     }
 
     private void remember(long current) {
-        term = current;
-        termSeenAt = cluster.timeline().nanos();
+        if (current != term) {
+            term = current;
+            termSeenAt = cluster.timeline().nanos();
+        }
     }
 
     private Duration sinceHeartbeat(NodeSpec client) {

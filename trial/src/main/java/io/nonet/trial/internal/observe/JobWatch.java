@@ -50,11 +50,17 @@ public final class JobWatch implements AutoCloseable {
     /** The allocations that have run since the watch began, by their ids. */
     private final Map<String, Allocation> known = new ConcurrentHashMap<>();
 
+    /** Those that have ended, and were then seen without a process. */
+    private final Set<String> gone = new HashSet<>();
+
     private final Set<String> endedBefore;
     private final RepeatedWork health;
     private final RepeatedWork copies;
 
     private volatile Optional<Instant> timeZero = Optional.empty();
+
+    private Set<List<?>> lastStates = Set.of();
+    private volatile long lastChange;
 
     public JobWatch(Cluster cluster, TrialJobs jobs) {
         this.cluster = cluster;
@@ -76,10 +82,18 @@ public final class JobWatch implements AutoCloseable {
                     .flatMap(job -> job.running.health().stream())
                     .toList();
         } catch (ClientException e) {
-            // Not answered: unknown, so no change.
+            // The spans stay as they are, but nobody knows that the jobs did.
+            lastChange = cluster.timeline().nanos();
             return;
         }
         long now = cluster.timeline().nanos();
+        Set<List<?>> states = all.stream()
+                .map(one -> List.of(one.allocation().id(), one.allocation().taskStates(), one.isHealthy()))
+                .collect(Collectors.toSet());
+        if (!states.equals(lastStates)) {
+            lastStates = states;
+            lastChange = now;
+        }
         all.stream()
                 .map(AllocationHealth::allocation)
                 .filter(allocation -> !endedBefore.contains(allocation.id()))
@@ -117,11 +131,21 @@ public final class JobWatch implements AutoCloseable {
     }
 
     private void countCopies() {
-        if (groups(group -> allocations(group).size() > group.count()).isEmpty()) {
-            return;
-        }
+        List<Allocation> possible = known.values().stream()
+                .filter(one -> !gone.contains(one.id()))
+                .filter(one -> !one.clientStatus().equals("pending"))
+                .filter(one -> TrialJob.isPlaced(one)
+                        || cluster.machine(one.nodeName()).isUp())
+                .toList();
         Set<String> alive = new HashSet<>();
-        Parallel.map(cluster.topology().nomadClients(), this::aliveIfUp).forEach(alive::addAll);
+        if (!groups(group -> possible.stream().filter(group::has).count() > group.count())
+                .isEmpty()) {
+            Parallel.map(cluster.topology().nomadClients(), this::aliveIfUp).forEach(alive::addAll);
+            // A lost one may still be started by its client.
+            possible.stream()
+                    .filter(one -> one.isEnded() && !one.clientStatus().equals("lost") && !alive.contains(one.id()))
+                    .forEach(one -> gone.add(one.id()));
+        }
         Set<Group> found = new HashSet<>();
         for (Group group : jobs.groups()) {
             List<String> clients = allocations(group).stream()
@@ -144,6 +168,11 @@ public final class JobWatch implements AutoCloseable {
             // Nothing runs on a machine that is off.
             return Set.of();
         }
+    }
+
+    /** When a task or the health of an instance last changed, on the timeline. */
+    public long lastChange() {
+        return lastChange;
     }
 
     /** When a job last lacked a healthy instance, on the timeline; 0 if it never did. */

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,7 +17,14 @@ public final class Findings {
     /** The id of a note that a job which nobody can ask was disturbed. Whatever the other jobs show, the trial then cannot pass. */
     public static final String WORK_NOT_CHECKED = "work-not-checked";
 
+    /** The id of a note that a job has failed while the host or the cluster was in trouble. */
+    public static final String CLUSTER_TROUBLE = "cluster-trouble";
+
     private Findings() {}
+
+    public static boolean has(JobTried result, String id) {
+        return result.findings().stream().anyMatch(finding -> finding.id().equals(id));
+    }
 
     public static Finding failure(String id, String text) {
         return new Finding(id, Finding.FAILURE, text, Optional.empty());

@@ -22,4 +22,17 @@ public record Impact(Kind kind, Set<Trait> traits) {
     public boolean stopsInstances() {
         return has(Trait.DRAINS) || has(Trait.UPDATES);
     }
+
+    /**
+     * Which requests may fail, and why, in a few words.
+     *
+     * @param acceptsOutage whether there is a single instance, which the user allows to be down
+     */
+    public String mayFail(boolean acceptsOutage) {
+        return switch (kind) {
+            case CRASH -> "some (crash)";
+            case OUTAGE -> "all (outage)";
+            case GRACEFUL, INDIRECT -> acceptsOutage ? "some (--max-outage)" : "none (no crash)";
+        };
+    }
 }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * What happened to the jobs during one disturbance: all that their verdict depends on.
  *
- * @param disturbance such as {@code drained-client}
+ * @param disturbance such as {@code drained-client}; several with commas if they shared the round
  * @param evidence what shows that it took effect
  * @param trouble what went wrong in the cluster or on the host without a disturbance; empty if nothing did
  * @param check empty if the user has none

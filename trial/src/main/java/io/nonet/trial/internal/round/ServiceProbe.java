@@ -41,6 +41,17 @@ public record ServiceProbe(
         return new ServiceProbe(registrations, call, isChosen, true, through);
     }
 
+    /** Whether it fails whenever a check of this service would. */
+    public boolean coversChecksOf(ServiceBlock service) {
+        return through.isEmpty()
+                && registrations.contains(service)
+                && service.checks().stream().allMatch(check -> Call.of(check, service.port())
+                        .filter(own -> check.type().equals("tcp")
+                                ? own.port().equals(call.port())
+                                : !isChosen && own.protocol() != Protocol.TCP && own.equals(call))
+                        .isPresent());
+    }
+
     /** Numbered records for the same instances, at the service's own port. */
     public ServiceProbe writing(String protocol) {
         Call writes = new Call(Protocol.WRITES, false, protocol, "", Hidden.of(""), Hidden.of(Map.of()), "", "");

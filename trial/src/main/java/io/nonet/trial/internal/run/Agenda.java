@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The disturbances that no cluster has taken yet, and all that was asked for and not done. Safe for use by several threads. */
@@ -22,9 +23,14 @@ final class Agenda {
         unfinished.addAll(disturbances);
     }
 
-    /** Takes the next one; empty if none is left. */
-    Optional<Disturbance> next() {
-        return Optional.ofNullable(waiting.poll());
+    /** Takes the next one that a cluster wants; empty if none is left. */
+    Optional<Disturbance> next(Predicate<Disturbance> isWanted) {
+        for (Disturbance one : waiting) {
+            if (isWanted.test(one) && take(one)) {
+                return Optional.of(one);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Takes this one. Returns false if another cluster has. */
@@ -32,8 +38,15 @@ final class Agenda {
         return waiting.remove(disturbance);
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
+    boolean has(Predicate<Disturbance> isWanted) {
+        return waiting.stream().anyMatch(isWanted);
+    }
+
+    /** Offers all again that have no result, and returns them. Call it when no cluster works. */
+    List<Disturbance> reopen() {
+        waiting.clear();
+        waiting.addAll(unfinished);
+        return List.copyOf(waiting);
     }
 
     /** Call it once a disturbance has its results, or was skipped. */

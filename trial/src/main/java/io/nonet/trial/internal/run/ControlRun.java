@@ -79,10 +79,11 @@ public final class ControlRun {
             options.hold(hold);
             options.hasControl = false;
             // Its results are no results of the user's jobs, so the run has them only as steps.
-            ClusterTrial part = new ClusterTrial(options, new Agenda(failed), cluster, result -> {
-                story.step("control: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
-                return result;
-            });
+            ClusterTrial part =
+                    new ClusterTrial(options, new Agenda(failed), TrialCluster.of(cluster), false, result -> {
+                        story.step("control: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
+                        return result;
+                    });
             Optional<Ending> ending = part.run();
             return new ControlRun(versions, part.results(), ending);
         } catch (RuntimeException | AssertionError e) {
@@ -154,7 +155,8 @@ public final class ControlRun {
                         details.asked(),
                         details.notChecked(),
                         findings,
-                        details.singles())));
+                        details.singles(),
+                        details.conditions())));
     }
 
     /** The same for a job that did not start. */

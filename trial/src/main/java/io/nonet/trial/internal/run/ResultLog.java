@@ -1,13 +1,14 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Release;
+import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Findings;
@@ -22,6 +23,10 @@ import java.util.stream.Stream;
 final class ResultLog {
     private final TrialOptions options;
     private final Agenda agenda;
+    private final TrialCluster place;
+    private final String shape;
+    private final Optional<String> run;
+    private final boolean mayPutOff;
     private final Story story;
     private final UnaryOperator<JobTried> recorder;
     /** The versions on which a failure needs a control; empty if it needs none. */
@@ -30,13 +35,25 @@ final class ResultLog {
     private final List<JobTried> results = new ArrayList<>();
     private final List<JobTried> suspected = new ArrayList<>();
 
-    /** @param recorder records a result, and returns it without secrets */
-    ResultLog(TrialOptions options, Agenda agenda, Cluster cluster, UnaryOperator<JobTried> recorder) {
+    /** {@link ClusterTrial} explains the parameters. */
+    ResultLog(
+            TrialOptions options,
+            Agenda agenda,
+            TrialCluster place,
+            Topology topology,
+            boolean mayPutOff,
+            UnaryOperator<JobTried> recorder) {
         this.options = options;
         this.agenda = agenda;
-        this.story = new Story(cluster.timeline());
+        this.place = place;
+        this.shape = Shapes.words(topology);
+        this.run = place.timeline().snapshot().values(RunStarted.class).stream()
+                .map(RunStarted::runId)
+                .findFirst();
+        this.mayPutOff = mayPutOff;
+        this.story = new Story(place.timeline());
         this.recorder = recorder;
-        this.untested = Release.untested(cluster.topology()).filter(any -> options.hasControl);
+        this.untested = Release.untested(topology).filter(any -> options.hasControl);
     }
 
     /** Those that were recorded so far. */
@@ -44,8 +61,61 @@ final class ResultLog {
         return List.copyOf(results);
     }
 
-    /** Takes the verdicts of a round, one for each job. */
-    void add(Disturbance disturbance, List<JobTried> verdicts) {
+    /** Whether it has results, and no job has failed it. */
+    boolean isSurvived(Disturbance disturbance) {
+        List<JobTried> own = of(disturbance, results);
+        return !own.isEmpty()
+                && of(disturbance, suspected).isEmpty()
+                && own.stream().noneMatch(one -> one.verdict() == Verdict.FAILED);
+    }
+
+    private static List<JobTried> of(Disturbance disturbance, List<JobTried> all) {
+        return all.stream()
+                .filter(one -> one.disturbance().equals(disturbance.label()))
+                .toList();
+    }
+
+    /** Takes the verdicts of a round, one for each job. They hold for each of its disturbances. */
+    void add(List<Disturbance> round, List<JobTried> verdicts) {
+        if (mayPutOff && verdicts.stream().anyMatch(one -> Findings.has(one, Findings.CLUSTER_TROUBLE))) {
+            round.forEach(one -> putOff(one, "the host was too busy"));
+            return;
+        }
+        boolean acceptsOutage = options.limits().maxOutage().isPresent()
+                && verdicts.stream()
+                        .anyMatch(one -> !one.details().orElseThrow().singles().isEmpty());
+        for (Disturbance disturbance : round) {
+            Optional<JobTried.Conditions> conditions = Optional.of(new JobTried.Conditions(
+                    Disturber.of(disturbance).impact().mayFail(acceptsOutage),
+                    shape,
+                    run,
+                    round.stream()
+                            .filter(other -> other != disturbance)
+                            .map(Disturbance::label)
+                            .toList()));
+            finish(
+                    disturbance,
+                    verdicts.stream()
+                            .map(one -> completed(one, disturbance.label(), List.of(), conditions))
+                            .toList());
+        }
+    }
+
+    /** Takes the ending of a round that has shown nothing about the jobs. */
+    void addInVain(TrialJobs jobs, Disturbance disturbance, Ending ending) {
+        if (mayPutOff && ending.verdict() != Verdict.UNSUPPORTED) {
+            putOff(disturbance, ending.reason());
+        } else {
+            add(List.of(disturbance), forAll(jobs, disturbance, ending, List.of()));
+        }
+    }
+
+    private void putOff(Disturbance disturbance, String why) {
+        String what = "will be repeated without other clusters";
+        story.step(disturbance.label() + " " + what + ": " + why, () -> place.passesOver(disturbance, what));
+    }
+
+    private void finish(Disturbance disturbance, List<JobTried> verdicts) {
         agenda.finish(disturbance);
         for (JobTried result : verdicts) {
             if (untested.isPresent()
@@ -57,40 +127,46 @@ final class ResultLog {
                 publish(result);
             }
         }
+        if (of(disturbance, suspected).isEmpty()) {
+            place.tried(disturbance, of(disturbance, results));
+        } else {
+            place.passesOver(disturbance, "waits for a control");
+        }
     }
 
-    /** Gives all jobs the same result, for a disturbance that has shown nothing about them. */
-    void addForAll(TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
-        add(
-                disturbance,
-                jobs.all.stream()
-                        .map(job -> new JobTried(
-                                disturbance.label(),
-                                ending.verdict(),
-                                ending.reason(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                List.of(),
-                                List.of(),
-                                Optional.of(
-                                        new Details(job.id(), job.file, List.of(), List.of(), findings, List.of()))))
-                        .toList());
+    /** The same result for all jobs. */
+    private static List<JobTried> forAll(
+            TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
+        return jobs.all.stream()
+                .map(job -> new JobTried(
+                        disturbance.label(),
+                        ending.verdict(),
+                        ending.reason(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.of(new Details(job.id(), job.file, List.of(), List.of(), findings, List.of()))))
+                .toList();
     }
 
     /** A skipped disturbance has a result of its own if it was asked for by name. Else all results say that they do not cover it. */
     void skip(TrialJobs jobs, TrialPlan.Skip skip) {
         if (skip.isNamed()) {
             String reason = skip + ".";
-            addForAll(
-                    jobs,
+            finish(
                     skip.disturbance(),
-                    new Ending(Verdict.INCONCLUSIVE, reason),
-                    List.of(Findings.note(Findings.SKIPPED, reason)));
+                    forAll(
+                            jobs,
+                            skip.disturbance(),
+                            new Ending(Verdict.INCONCLUSIVE, reason),
+                            List.of(Findings.note(Findings.SKIPPED, reason))));
         } else {
             story.step(skip.toString(), () -> agenda.skipped(skip));
             agenda.finish(skip.disturbance());
+            place.passesOver(skip.disturbance(), "skipped, because " + skip.because());
         }
     }
 
@@ -101,15 +177,11 @@ final class ResultLog {
         if (untested.isEmpty() || (suspected.isEmpty() && !didNotStart)) {
             return ending;
         }
-        List<Disturbance> failed = options.selection.all().stream()
-                .filter(one -> suspected.stream()
-                        .anyMatch(result -> result.disturbance().equals(one.label())))
-                .toList();
         // A trial without a disturbance starts no job, so a control of the start gets the shortest.
         ControlRun control = ControlRun.run(
                 jobs.all.stream().map(job -> job.running).toList(),
                 untested.get(),
-                didNotStart ? List.of(Disturbance.KILLED_TASK) : failed,
+                didNotStart ? List.of(Disturbance.KILLED_TASK) : suspects(),
                 options.seed,
                 options.limits().hold());
         publishSuspected(control);
@@ -121,8 +193,13 @@ final class ResultLog {
         untested.ifPresent(versions -> publishSuspected(ControlRun.notRun(versions, "the trial ended before")));
     }
 
+    private List<Disturbance> suspects() {
+        return options.selection.only(one -> !of(one, suspected).isEmpty()).all();
+    }
+
     private void publishSuspected(ControlRun control) {
         suspected.stream().map(control::judge).forEach(this::publish);
+        suspects().forEach(one -> place.tried(one, of(one, results)));
         suspected.clear();
     }
 
@@ -134,9 +211,15 @@ final class ResultLog {
                 .forEach(finding -> story.warn(finding.text()));
     }
 
-    private static JobTried notCovering(List<String> skipped, JobTried result) {
+    /** The same result, which says that it does not cover these skipped disturbances. */
+    static JobTried notCovering(List<String> skipped, JobTried result) {
+        return completed(result, result.disturbance(), skipped, result.details().flatMap(Details::conditions));
+    }
+
+    private static JobTried completed(
+            JobTried result, String disturbance, List<String> skipped, Optional<JobTried.Conditions> conditions) {
         return new JobTried(
-                result.disturbance(),
+                disturbance,
                 result.verdict(),
                 result.reason(),
                 result.requests(),
@@ -151,8 +234,10 @@ final class ResultLog {
                                 own.file(),
                                 own.asked(),
                                 Stream.concat(own.notChecked().stream(), skipped.stream())
+                                        .distinct()
                                         .toList(),
                                 own.findings(),
-                                own.singles())));
+                                own.singles(),
+                                conditions)));
     }
 }

@@ -43,19 +43,19 @@ final class Results {
                 substitutes);
     }
 
-    private static Ending overall(List<JobTried> results, List<Ending> endings, boolean isAllDone) {
+    static Ending overall(List<JobTried> results, List<Ending> endings, boolean isAllDone) {
         List<JobTried> failed =
                 results.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
         List<JobTried> unknown = results.stream()
                 .filter(one -> one.verdict() != Verdict.PASSED
-                        && (!one.cameBackUnchecked() || has(one, Findings.WORK_NOT_CHECKED)))
+                        && (!one.cameBackUnchecked() || Findings.has(one, Findings.WORK_NOT_CHECKED)))
                 .toList();
         if (!failed.isEmpty()) {
             return new Ending(Verdict.FAILED, "The job did not survive:" + listed(failed));
         }
         if (!endings.isEmpty()) {
             // A job that starts on one cluster and not on another is not shown to be broken.
-            boolean agree = results.stream().allMatch(one -> has(one, Findings.SKIPPED))
+            boolean agree = results.stream().allMatch(one -> Findings.has(one, Findings.SKIPPED))
                     && endings.stream().map(Ending::verdict).distinct().count() == 1;
             return agree
                     ? endings.get(0)
@@ -75,10 +75,6 @@ final class Results {
                         isAllDone
                                 ? "The job survived every disturbance."
                                 : "The job survived what was tried, but not all that was asked for was done.");
-    }
-
-    private static boolean has(JobTried result, String id) {
-        return result.findings().stream().anyMatch(finding -> finding.id().equals(id));
     }
 
     private static String listed(List<JobTried> results) {

@@ -45,12 +45,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 
-/** One disturbance: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
+/** One disturbance, or several at once: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
 final class Round {
 
     private final Setup setup;
-    private final Disturbance disturbance;
+    private final String label;
     private final Disturber disturber;
     private final Impact impact;
     private final Cluster cluster;
@@ -62,18 +63,20 @@ final class Round {
     private final Deque<Runnable> toUndo = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
-    Round(Setup setup, Disturbance disturbance, Random random) {
+    Round(Setup setup, List<Disturbance> disturbances, Random random) {
         this.setup = setup;
-        this.disturbance = disturbance;
-        this.disturber = Disturber.of(disturbance);
+        this.label = label(disturbances);
+        this.disturber = Disturber.of(disturbances);
         this.impact = disturber.impact();
         this.cluster = setup.cluster();
         this.jobs = setup.jobs();
         this.random = random;
         this.check = new CheckRuns(
-                setup.check(),
-                phase -> new Moment(cluster, disturbance.label(), phase, setup.addresses()),
-                cluster.timeline());
+                setup.check(), phase -> new Moment(cluster, label, phase, setup.addresses()), cluster.timeline());
+    }
+
+    static String label(List<Disturbance> disturbances) {
+        return disturbances.stream().map(Disturbance::label).collect(Collectors.joining(","));
     }
 
     /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
@@ -110,7 +113,7 @@ final class Round {
             Map<TrialJob, String> lacking = unhealthyJobs(watch);
             Map<TrialJob, List<String>> leftovers = Leftovers.await(cluster, jobs, watch);
             return new RoundRecord(
-                    disturbance.label(),
+                    label,
                     impact,
                     setup.limits(),
                     stage.notes.evidence(),
@@ -143,7 +146,10 @@ final class Round {
         do {
             long start = now();
             disturber.run(stage);
-            unhealthy = stage.comeback.awaitBack();
+            // Nomad has finished a drain or an update by now. What else is no fault may only begin to show.
+            long calmSince =
+                    impact.stopsInstances() || stage.faults.healedAt() > start ? stage.faults.healedAt() : now();
+            unhealthy = stage.comeback.awaitBack(() -> Math.max(calmSince, watch.lastChange()));
             check.awaitRun();
             // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
             boolean countsFromEnd = impact.kind() == Kind.INDIRECT || impact.kind() == Kind.OUTAGE;

@@ -4,6 +4,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,5 +34,9 @@ public record Selection(List<Disturbance> all, Set<Disturbance> named) {
     public static Selection of(Collection<Disturbance> chosen) {
         boolean isAll = chosen.containsAll(List.of(Disturbance.values()));
         return new Selection(List.copyOf(chosen), isAll ? Set.of() : Set.copyOf(chosen));
+    }
+
+    Selection only(Predicate<Disturbance> which) {
+        return new Selection(all.stream().filter(which).toList(), named);
     }
 }

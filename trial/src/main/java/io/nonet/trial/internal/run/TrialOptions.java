@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -35,6 +36,9 @@ public final class TrialOptions {
     public Optional<String> service = Optional.empty();
     public Optional<JobCheck> check = Optional.empty();
     public Optional<Balancer> through = Optional.empty();
+    /** Those that share a round, and get their own only if a job notices that. */
+    public List<Disturbance> together = List.of();
+
     public long seed;
     public boolean hasControl = true;
     /** Whether data that is left behind counts against a job. */

@@ -1,11 +1,16 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NotReadyException;
+import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,37 +22,121 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs a trial on one cluster or several, and puts their results together. */
 public final class TrialRun {
     /** For the threads of an interrupted trial to heal their faults. */
     private static final long STOP_SECONDS = 20;
 
-    private TrialRun() {}
+    private final TrialOptions options;
+    private final Agenda agenda;
+
+    private TrialRun(TrialOptions options) {
+        this.options = options;
+        this.agenda = new Agenda(options.selection.all());
+        options.idleOptions()
+                .forEach(option -> agenda.notDone(option + " was not used, since nothing disturbed the jobs."));
+    }
+
+    /**
+     * What became of one cluster.
+     *
+     * @param ending why it ended early; empty if it did not
+     * @param hadTrouble whether that may be the host's fault
+     */
+    private record Part(
+            Timeline timeline,
+            List<JobTried> results,
+            Optional<Ending> ending,
+            boolean hadTrouble,
+            Substitutes substitutes) {}
 
     /** See {@link Trial#run(List)}. */
     public static TrialResult run(TrialOptions options, List<Cluster> clusters) {
-        Agenda agenda = new Agenda(options.selection.all());
-        options.idleOptions()
-                .forEach(option -> agenda.notDone(option + " was not used, since nothing disturbed the jobs."));
-        List<ClusterTrial> parts = clusters.stream()
-                .map(cluster -> new ClusterTrial(options, agenda, cluster, result -> cluster.timeline()
-                        .record(result)
-                        .observation()))
-                .toList();
-        List<Ending> endings = parts.size() == 1 ? parts.get(0).run().stream().toList() : runAll(parts);
-        Timeline first = clusters.get(0).timeline();
-        parts.stream().skip(1).flatMap(part -> part.results().stream()).forEach(first::record);
+        TrialRun run = new TrialRun(options);
+        List<Part> parts = run.runAll(clusters.stream().map(TrialCluster::of).toList(), false);
+        return run.result(parts, parts);
+    }
+
+    /**
+     * The same on clusters that begin as soon as each is ready. What they may have spoilt for each other is then repeated.
+     *
+     * @param alone removes them all, and gives one more for these disturbances
+     */
+    public static TrialResult run(
+            TrialOptions options,
+            List<? extends TrialCluster> clusters,
+            Function<List<Disturbance>, TrialCluster> alone) {
+        TrialRun run = new TrialRun(options);
+        List<Part> parts = run.runAll(clusters, clusters.size() > 1);
+        List<Disturbance> rest = run.agenda.reopen();
+        boolean failsEverywhere = parts.stream().allMatch(part -> part.ending().isPresent() && !part.hadTrouble());
+        if (clusters.size() == 1 || rest.isEmpty() || failsEverywhere) {
+            return run.result(parts, parts);
+        }
+        parts.forEach(part -> part.ending()
+                .filter(early -> early.verdict() != Verdict.FAILED)
+                .ifPresent(early -> new Story(part.timeline())
+                        .warn("One cluster ended early, so another took its disturbances. " + early.reason())));
+        Part last = run.runOne(alone.apply(rest), false);
+        // A job that starts only now and then must not pass.
+        Stream<Part> unexplained = parts.stream().filter(part -> part.ending()
+                .filter(early -> early.verdict() == Verdict.FAILED)
+                .isPresent());
+        return run.result(
+                Stream.concat(parts.stream(), Stream.of(last)).toList(),
+                Stream.concat(Stream.of(last), unexplained).toList());
+    }
+
+    private Part runOne(TrialCluster place, boolean mayPutOff) {
+        Timeline timeline = place.timeline();
+        Part part;
+        try {
+            ClusterTrial trial = new ClusterTrial(options, agenda, place, mayPutOff, result -> timeline.record(result)
+                    .observation());
+            Optional<Ending> ending = trial.run();
+            part = new Part(timeline, trial.results(), ending, trial.hadTrouble(), trial.substitutes());
+        } catch (NotReadyException e) {
+            if (!mayPutOff) {
+                throw e;
+            }
+            part = new Part(
+                    timeline,
+                    List.of(),
+                    Optional.of(new Ending(Verdict.INCONCLUSIVE, Story.reason(e))),
+                    true,
+                    Substitutes.NONE);
+        }
+        place.ends(
+                part.results().isEmpty() && part.ending().isEmpty()
+                        ? new Ending(Verdict.VACUOUS, "No disturbance got its result on this cluster.")
+                        : Results.overall(part.results(), part.ending().stream().toList(), true));
+        return part;
+    }
+
+    /**
+     * Puts all results on the first timeline, too.
+     *
+     * @param deciding the parts whose early endings count
+     */
+    private TrialResult result(List<Part> parts, List<Part> deciding) {
+        Timeline first = parts.get(0).timeline();
+        Function<Part, Stream<JobTried>> results =
+                part -> part.results().stream().map(one -> ResultLog.notCovering(agenda.skipped(), one));
+        Function<Part, Stream<String>> warnings = part -> part.timeline().snapshot().values(Step.class).stream()
+                .filter(Step::isWarning)
+                .map(Step::description);
         TrialResult result = Results.of(
-                parts.stream().flatMap(part -> part.results().stream()).toList(),
-                endings,
+                parts.stream().flatMap(results).toList(),
+                deciding.stream().flatMap(part -> part.ending().stream()).toList(),
                 agenda.notDone().stream().map(first.redaction()::apply).toList(),
-                clusters.stream()
-                        .flatMap(cluster -> cluster.timeline().snapshot().values(Step.class).stream())
-                        .filter(Step::isWarning)
-                        .map(Step::description)
-                        .toList(),
-                parts.get(0).substitutes());
+                parts.stream().flatMap(warnings).toList(),
+                parts.get(parts.size() - 1).substitutes());
+        parts.stream().skip(1).flatMap(results).forEach(first::record);
+        List<String> known = warnings.apply(parts.get(0)).toList();
+        result.warnings().stream().filter(warning -> !known.contains(warning)).forEach(new Story(first)::warn);
         if (!options.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             first.record(new Check(
                             "the job survived every disturbance that took effect",
@@ -60,18 +149,26 @@ public final class TrialRun {
         return result;
     }
 
-    private static List<Ending> runAll(List<ClusterTrial> parts) {
-        ExecutorService threads = Executors.newFixedThreadPool(parts.size());
+    private List<Part> runAll(List<? extends TrialCluster> clusters, boolean mayPutOff) {
+        if (clusters.size() == 1) {
+            // A running cluster knows the thread that uses it, to interrupt it.
+            return List.of(runOne(clusters.get(0), mayPutOff));
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(clusters.size());
         try {
-            CompletionService<Optional<Ending>> done = new ExecutorCompletionService<>(threads);
-            parts.forEach(part -> {
-                Future<Optional<Ending>> unused = done.submit(part::run);
-            });
-            List<Ending> endings = new ArrayList<>();
-            for (int i = 0; i < parts.size(); i++) {
-                done.take().get().ifPresent(endings::add);
+            CompletionService<Part> done = new ExecutorCompletionService<>(threads);
+            List<Future<Part>> running = clusters.stream()
+                    .map(place -> done.submit(() -> runOne(place, mayPutOff)))
+                    .toList();
+            // The first exception ends all.
+            for (int i = 0; i < clusters.size(); i++) {
+                done.take().get();
             }
-            return endings;
+            List<Part> parts = new ArrayList<>();
+            for (Future<Part> part : running) {
+                parts.add(part.get());
+            }
+            return parts;
         } catch (ExecutionException e) {
             stop(threads);
             throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());

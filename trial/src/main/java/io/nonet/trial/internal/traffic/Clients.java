@@ -166,7 +166,7 @@ public final class Clients implements AutoCloseable {
 
     /** Writes numbered records to those of the services that are databases or brokers, in place of mere connections. */
     public void startWrites(Duration timeout) {
-        List<ServiceProbe> sent = List.copyOf(senders.keySet());
+        List<ServiceProbe> sent = probes();
         List<ServiceProbe> connections =
                 sent.stream().filter(probe -> !probe.isRequest()).toList();
         // MySQL blocks a host after a hundred connections without a login.
@@ -412,9 +412,9 @@ public final class Clients implements AutoCloseable {
         return addresses;
     }
 
-    /** Whether any probe is still sent. */
-    public boolean sendsAny() {
-        return !senders.isEmpty();
+    /** Those that are still sent. */
+    public List<ServiceProbe> probes() {
+        return List.copyOf(senders.keySet());
     }
 
     public void stop(ServiceProbe probe) {

@@ -185,7 +185,7 @@ final class Downtime {
                         ? "its program stopped"
                         : "Nomad waited in vain for it to stop (kill_timeout)";
             case HEARTBEAT ->
-                "Nomad's servers waited for its client's heartbeat (their min_heartbeat_ttl and heartbeat_grace, which no job can change)";
+                "Nomad's servers waited for its client's heartbeat (their min_heartbeat_ttl and heartbeat_grace, which no job can change; by default 10 to 30 s)";
             case CLIENT_AWAY ->
                 "it waited for " + Phrases.some(clients(seen.after()))
                         + ", which in reality lasts as long as that client is away";

@@ -30,7 +30,7 @@ final class KeptConnections {
             parts.add(told + " ended in good order, after an answer that said so");
         }
         if (broken > 0) {
-            parts.add(broken + " ended with a failed request ("
+            parts.add("some ended with a failed request ("
                     + Phrases.some(ended.stream()
                             .filter(one -> !hasHung(one))
                             .flatMap(one -> one.error().stream())

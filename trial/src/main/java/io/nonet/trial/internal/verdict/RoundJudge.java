@@ -78,6 +78,16 @@ public final class RoundJudge {
                 && !Findings.anyFailure(CheckJudge.findings(round));
     }
 
+    /** Whether the jobs have noticed nothing: no request or check has failed, and nothing has happened to a task. */
+    public static boolean areUntouched(RoundRecord round) {
+        return round.traffic().stream()
+                        .allMatch(some -> some.requests().failed().isEmpty())
+                && round.groups().stream()
+                        .allMatch(seen ->
+                                seen.down().isEmpty() && events(seen).all().isEmpty())
+                && verdicts(round).stream().allMatch(one -> one.verdict() == Verdict.PASSED || one.cameBackUnchecked());
+    }
+
     /** Whether the disturbance itself has seen a job fail. */
     private static boolean hasFailedMidway(RoundRecord round) {
         return round.traffic().stream().anyMatch(some -> some.stillFailing().isPresent())
@@ -202,7 +212,8 @@ public final class RoundJudge {
             return new Ruling(Verdict.FAILED, failures);
         }
         if (Findings.anyFailure(findings)) {
-            return excused("cluster-trouble", Findings.excuse(round.trouble().orElseThrow(), failures));
+            return excused(
+                    Findings.CLUSTER_TROUBLE, Findings.excuse(round.trouble().orElseThrow(), failures));
         }
         Optional<Finding> notShown = findings.stream()
                 .filter(finding -> finding.id().equals(Findings.NOT_SHOWN))

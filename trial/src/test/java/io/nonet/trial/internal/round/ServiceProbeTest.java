@@ -66,4 +66,21 @@ class ServiceProbeTest {
         return ServiceProbe.choose(
                 GROUPS, service, Stream.of(requests).map(ServiceRequest::parse).toList());
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "{'Type':'http','Path':'/a'},{'Type':'tcp'}|true",
+                "{'Type':'http','Path':'/a'},{'Type':'http','Path':'/b'}|false",
+                "{'Type':'http','Path':'/${NOMAD_ALLOC_ID}'}|false",
+                "{'Type':'http'},{'Type':'tcp','PortLabel':'admin'}|false",
+                "{'Type':'script'}|false"
+            })
+    void coversOnlyTheChecksThatItRepeats(String checks, boolean expected) {
+        ServiceProbe probe = TestingGroups.probe(checks);
+
+        assertThat(probe.coversChecksOf(probe.registrations().get(0))).isEqualTo(expected);
+    }
 }

@@ -19,9 +19,11 @@ import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Trait;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rounds that are made up, for what takes long to get from a cluster. */
@@ -66,6 +69,16 @@ class RoundJudgeTest {
                 .map(seen -> seen.group().name())
                 .doesNotHaveDuplicates();
         assertThat(RoundJudge.verdicts(RoundJson.read(saved)).get(0).verdict()).isEqualTo(Verdict.PASSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lost-consul-leader.SurvivalScenario.survivesEachDisturbance,true",
+        "drained-client.SurvivalScenario.survivesEachDisturbance,false",
+        "lost-consul-agent.TrialScopeIT.aFaultThatEndsBeforeItsTimeShowsNothing,false"
+    })
+    void jobsAreUntouchedOnlyIfAFaultHasLastedAndNoTaskNoticedIt(String round, boolean expected) throws IOException {
+        assertThat(RoundJudge.areUntouched(SavedRounds.read(round))).isEqualTo(expected);
     }
 
     /** A drain in which each tier looks up the next. The last is single, and down from 9 s to 11 s. One request to the first fails. */

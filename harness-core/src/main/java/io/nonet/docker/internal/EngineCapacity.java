@@ -1,0 +1,24 @@
+package io.nonet.docker.internal;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Info;
+import io.nonet.docker.EngineConnection;
+import java.io.IOException;
+
+/** What the engine has for all containers. That of Docker Desktop has less than its computer. */
+public record EngineCapacity(int processors, long megabytes) {
+    /** Asks the engine. One that does not tell counts as the smallest. */
+    public static EngineCapacity read() {
+        try (DockerClient docker = EngineConnection.open()) {
+            Info info = docker.infoCmd().exec();
+            return new EngineCapacity(
+                    Math.max(1, requireNonNullElse(info.getNCPU(), 1)),
+                    requireNonNullElse(info.getMemTotal(), 0L) >> 20);
+        } catch (DockerException | IOException e) {
+            return new EngineCapacity(1, 0);
+        }
+    }
+}

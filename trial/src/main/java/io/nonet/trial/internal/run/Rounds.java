@@ -1,0 +1,186 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.Setup;
+import io.nonet.trial.internal.disturb.ShortTimers;
+import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.observe.Dependency;
+import io.nonet.trial.internal.round.RoundJson;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.verdict.RoundJudge;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** Takes the running jobs of one cluster through one round after another. */
+final class Rounds {
+    private final TrialOptions options;
+    private final Setup setup;
+    private final TrialCluster place;
+    private final ResultLog log;
+    private final Mishaps mishaps;
+    private final Cluster cluster;
+    private final TrialJobs jobs;
+    private final Story story;
+    private boolean hasDisturbed;
+
+    /** Whether the jobs can take the next disturbance as they are. */
+    private boolean areBack = true;
+
+    Rounds(TrialOptions options, Setup setup, TrialCluster place, ResultLog log, Mishaps mishaps) {
+        this.options = options;
+        this.setup = setup;
+        this.place = place;
+        this.log = log;
+        this.mishaps = mishaps;
+        this.cluster = setup.cluster();
+        this.jobs = setup.jobs();
+        this.story = new Story(cluster.timeline());
+    }
+
+    /**
+     * Runs this cluster's disturbances, and records a result of each for each job.
+     *
+     * @throws InconclusiveException if the jobs do not work even before the first one
+     */
+    void run(Agenda agenda) {
+        ShortTimers timers = new ShortTimers(cluster);
+        try {
+            for (Optional<Disturbance> next = agenda.next(place::takes);
+                    next.isPresent();
+                    next = agenda.next(place::takes)) {
+                mishaps.requireCompleteAnswers();
+                List<Disturbance> round = new ArrayList<>(List.of(next.get()));
+                if (options.together.contains(next.get())) {
+                    options.together.stream()
+                            .filter(place::takes)
+                            .filter(agenda::take)
+                            .forEach(round::add);
+                }
+                place.begins(round);
+                if (Disturber.of(round).needsShortTimers()) {
+                    areBack = timers.apply(jobs, areBack);
+                }
+                if (round.size() == 1) {
+                    runAlone(next.get());
+                } else {
+                    runTogether(round);
+                }
+            }
+        } finally {
+            CleanUp.run(story, "restore the clients' timers", timers::close);
+        }
+    }
+
+    private void runAlone(Disturbance disturbance) {
+        Consumer<Ending> inVain = ending -> log.addInVain(jobs, disturbance, ending);
+        prepare(List.of(disturbance), inVain).ifPresent(round -> {
+            if (Disturber.of(disturbance).needsDependencies()
+                    && setup.chosenDependencies().isEmpty()) {
+                boolean isNamed = options.selection.named().contains(disturbance);
+                String because = "no service of these jobs was called or looked up by another";
+                log.skip(jobs, new TrialPlan.Skip(disturbance, isNamed, because, Optional.empty()));
+                return;
+            }
+            play(round, inVain).ifPresent(played -> log.add(List.of(disturbance), played.verdicts()));
+            boolean changedValues = round.hasChangedValues();
+            areBack &=
+                    CleanUp.run(story, "restore the values that " + disturbance.label() + " has changed", round::undo)
+                            && !changedValues;
+        });
+    }
+
+    /** Only a round of its own shows which disturbance a job has noticed. */
+    private void runTogether(List<Disturbance> disturbances) {
+        Consumer<Ending> inVain = ending -> story.step("the shared round shows nothing: " + ending.reason(), () -> {});
+        Optional<Played> played = prepare(disturbances, inVain).flatMap(round -> play(round, inVain));
+        if (played.isPresent() && RoundJudge.areUntouched(played.get().record())) {
+            log.add(disturbances, played.get().verdicts());
+            return;
+        }
+        disturbances.forEach(one -> place.passesOver(one, "will be repeated by itself"));
+        for (Disturbance one : disturbances) {
+            place.begins(List.of(one));
+            runAlone(one);
+        }
+        played.stream()
+                .flatMap(shared -> shared.verdicts().stream())
+                .filter(shared -> shared.verdict() == Verdict.FAILED
+                        && disturbances.stream().allMatch(log::isSurvived))
+                .forEach(shared -> story.warn("Job "
+                        + shared.details().orElseThrow().job() + " survived each of "
+                        + shared.disturbance().replace(",", ", ") + ", but not all at once: " + shared.reason()));
+    }
+
+    /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
+    private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
+        String label = Round.label(disturbances);
+        // The same victims, whichever cluster takes the disturbance.
+        Round round = new Round(
+                setup, disturbances, new Random(new SplittableRandom(options.seed + label.hashCode()).nextLong()));
+        try {
+            story.step("prepare the jobs for " + label, () -> {
+                if (!areBack) {
+                    restart();
+                }
+                if (Disturber.of(disturbances).needsDependencies()
+                        && setup.dependencies().isEmpty()) {
+                    setup.dependencies().addAll(Dependency.watch(cluster, jobs, round::prepare));
+                } else {
+                    round.prepare();
+                }
+            });
+            areBack = true;
+            return Optional.of(round);
+        } catch (InconclusiveException | JobFileException e) {
+            if (!hasDisturbed) {
+                throw e;
+            }
+            areBack = false;
+            // The jobs had room before, so their files are not wrong.
+            inVain.accept(mishaps.notTheJobsFault(new InconclusiveException(Story.reason(e))));
+            return Optional.empty();
+        }
+    }
+
+    private record Played(RoundRecord record, List<JobTried> verdicts) {}
+
+    /** Runs a round, keeps its record, and judges that. Empty if the cluster or Nonet failed, which {@code inVain} is told. */
+    private Optional<Played> play(Round round, Consumer<Ending> inVain) {
+        hasDisturbed = true;
+        try {
+            RoundRecord record = round.run();
+            mishaps.requireCompleteAnswers();
+            cluster.timeline().record(RoundJson.write(record, cluster.timeline().redaction()));
+            areBack = RoundJudge.areBack(record);
+            return Optional.of(new Played(record, RoundJudge.verdicts(record)));
+        } catch (RuntimeException | AssertionError e) {
+            areBack = false;
+            inVain.accept(mishaps.notTheJobsFault(e));
+            return Optional.empty();
+        }
+    }
+
+    private void restart() {
+        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
+                .recover(Polling.READY_AGAIN));
+        jobs.remove();
+        jobs.start(setup.clients().probes()).ifPresent(problem -> {
+            throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
+        });
+        jobs.awaitDeployments();
+        setup.disks().read();
+        setup.clients().forgetWrites();
+    }
+}

@@ -1,0 +1,187 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.docker.internal.EngineCapacity;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.topology.Role;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.AgentLoss;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Divides disturbances among clusters, so that all end at about the same time. Its times are estimates, on which no verdict depends. */
+public final class Shares {
+    public static final int MOST_CLUSTERS = 8;
+
+    /** Processor seconds to launch and remove a client with its share of the servers, to start a task, and to load a gigabyte. */
+    private static final double PER_CLIENT = 2;
+
+    private static final double PER_TASK = 1;
+    private static final double PER_GIGABYTE = 40;
+
+    private static final long NODE_MEGABYTES = 100;
+
+    /** Nomad's default. */
+    private static final int TASK_MEGABYTES = 300;
+
+    /** For the copies of images on all clients. No engine tells how much of its disk is free. */
+    private static final double MOST_GIGABYTES = 10;
+
+    private final Topology topology;
+    private final List<Group> groups;
+    private final TrialPlan plan;
+    private final List<Disturbance> together;
+
+    /** @param sharesRounds whether agents may be lost together */
+    public Shares(Selection selection, Topology topology, List<JobSpec> jobs, boolean sharesRounds) {
+        this.topology = topology;
+        this.groups = jobs.stream()
+                .map(JobModel::of)
+                .filter(job -> !job.isBatch())
+                .flatMap(job -> job.groups().stream()
+                        .map(group -> Group.of(
+                                job,
+                                group,
+                                group.count()
+                                        * (job.isSystem()
+                                                ? topology.nomadClients().size()
+                                                : 1),
+                                Placement.scheduler(topology))))
+                .filter(group -> group.count() > 0)
+                .toList();
+        this.plan = TrialPlan.of(selection, topology, groups);
+        // A single instance is sure to notice the loss of its agent. An agent that is a server would take the quorum
+        // with it.
+        boolean sparesAnAgent =
+                !hasSingle() && topology.nomadClients().stream().noneMatch(client -> client.is(Role.CONSUL_SERVER));
+        this.together = plan.runs().stream()
+                .filter(one -> sharesRounds
+                        && Disturber.of(one) instanceof AgentLoss loss
+                        && (sparesAnAgent || !loss.impact().has(Trait.HITS_CLIENT)))
+                .toList();
+    }
+
+    private boolean hasSingle() {
+        return groups.stream().anyMatch(group -> group.count() == 1);
+    }
+
+    /** Those that share a round. */
+    public List<Disturbance> together() {
+        return together;
+    }
+
+    /**
+     * The number of clusters with which the trial ends soonest, of those that a host bears.
+     *
+     * @param imageBytes the size of the jobs' images
+     */
+    public int clustersFor(EngineCapacity host, long imageBytes) {
+        int clients = topology.nomadClients().size();
+        double gigabytes = clients * (imageBytes / 1e9);
+        long megabytes = NODE_MEGABYTES * topology.nodes().size()
+                + ofAllTasks(task -> task.resources().megabytes().orElse(TASK_MEGABYTES));
+        double toStart = (clients * PER_CLIENT + ofAllTasks(task -> 1) * PER_TASK + gigabytes * PER_GIGABYTE)
+                / host.processors();
+        // A cluster under requests keeps half a processor busy. A quarter of the processors and of the memory stays
+        // free.
+        IntPredicate isBorne = count -> count * 0.5 <= host.processors() * 0.75
+                && count * megabytes <= host.megabytes() * 3 / 4
+                && count * gigabytes <= MOST_GIGABYTES;
+        return IntStream.rangeClosed(1, MOST_CLUSTERS)
+                .filter(isBorne)
+                .boxed()
+                .min(Comparator.comparingDouble(count -> count * toStart
+                        + divide(count).stream().mapToLong(this::seconds).max().orElse(0)))
+                .orElse(1);
+    }
+
+    private int ofAllTasks(ToIntFunction<TaskBlock> value) {
+        return groups.stream()
+                .mapToInt(group -> group.count()
+                        * group.block().tasks().stream().mapToInt(value).sum())
+                .sum();
+    }
+
+    /** The disturbances of each cluster in their usual order, for at most so many. The first also gets those that will be skipped. */
+    public List<List<Disturbance>> among(int clusters) {
+        List<List<Disturbance>> shares = divide(clusters);
+        plan.skips().forEach(skip -> shares.get(0).add(skip.disturbance()));
+        return shares.stream().map(share -> share.stream().sorted().toList()).toList();
+    }
+
+    /** Gives each round, the longest first, to the cluster that has least to do. */
+    private List<List<Disturbance>> divide(int clusters) {
+        List<List<Disturbance>> rounds = rounds(plan.runs())
+                .sorted(Comparator.comparingLong(this::seconds).reversed())
+                .toList();
+        List<List<Disturbance>> shares = Stream.<List<Disturbance>>generate(ArrayList::new)
+                .limit(Math.max(1, Math.min(clusters, rounds.size())))
+                .toList();
+        rounds.forEach(round ->
+                Collections.min(shares, Comparator.comparingLong(this::seconds)).addAll(round));
+        return shares.stream()
+                .sorted(Comparator.comparing(share -> Collections.min(share)))
+                .toList();
+    }
+
+    private Stream<List<Disturbance>> rounds(List<Disturbance> disturbances) {
+        return disturbances.stream()
+                .map(one -> together.contains(one) ? together : List.of(one))
+                .distinct();
+    }
+
+    private long seconds(List<Disturbance> disturbances) {
+        return rounds(disturbances)
+                .mapToLong(round -> secondsOf(Disturber.of(round).impact()))
+                .sum();
+    }
+
+    /** With the default timers of Consul and Nomad. */
+    private long secondsOf(Impact impact) {
+        long toSettle = hasSingle() ? Requests.LATELY.toSeconds() : 0;
+        if (impact.has(Trait.UPDATES)) {
+            return Math.max(
+                    1, groups.stream().mapToLong(Shares::secondsOfUpdate).sum());
+        }
+        if (impact.has(Trait.DRAINS)) {
+            return 8 + toSettle;
+        }
+        if (impact.has(Trait.KILLS_TASK)) {
+            return (22 + toSettle)
+                    * groups.stream()
+                            .mapToInt(group -> group.lastingTasks().size())
+                            .reduce(1, Math::max);
+        }
+        if (impact.kind() == Kind.INDIRECT) {
+            return 20 + (impact.has(Trait.HITS_CLIENT) ? toSettle : 0);
+        }
+        return 40 + toSettle;
+    }
+
+    private static long secondsOfUpdate(Group group) {
+        Strategy update = group.block().update();
+        int atOnce = update.maxParallel().orElse(1);
+        long waves = atOnce < 1 ? 1 : (group.count() + atOnce - 1) / atOnce;
+        return waves
+                * (3
+                        + group.shutdownDelay().toSeconds()
+                        + update.minHealthyTime().map(Duration::toSeconds).orElse(10L));
+    }
+}

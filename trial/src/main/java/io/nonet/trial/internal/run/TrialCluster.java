@@ -1,0 +1,46 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.trial.Disturbance;
+import java.util.List;
+
+/** A cluster that runs a part of a trial, and is told how that goes. One thread calls it. */
+public interface TrialCluster {
+    /** One that is ready, and takes any disturbance. */
+    static TrialCluster of(Cluster cluster) {
+        return new TrialCluster() {
+            @Override
+            public Timeline timeline() {
+                return cluster.timeline();
+            }
+
+            @Override
+            public Cluster start() {
+                return cluster;
+            }
+        };
+    }
+
+    Timeline timeline();
+
+    /** Returns the cluster once it is ready. */
+    Cluster start();
+
+    default boolean takes(Disturbance disturbance) {
+        return true;
+    }
+
+    /** These disturbances begin, all at once. */
+    default void begins(List<Disturbance> round) {}
+
+    /** A disturbance has its result for each job. */
+    default void tried(Disturbance disturbance, List<JobTried> results) {}
+
+    /** A disturbance gets no result for now: it is skipped, or will be repeated. */
+    default void passesOver(Disturbance disturbance, String why) {}
+
+    /** The trial needs the cluster no longer, and has this verdict on what ran there. */
+    default void ends(Ending own) {}
+}

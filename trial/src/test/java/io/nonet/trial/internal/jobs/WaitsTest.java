@@ -1,0 +1,41 @@
+package io.nonet.trial.internal.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.observe.Timeline;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WaitsTest {
+    private static final Duration STABLE = Duration.ofSeconds(10);
+
+    /** Each look takes five seconds on the timeline, and the wait begins at 100 s. */
+    @ParameterizedTest
+    @CsvSource({"90,0,1", "100,0,2", "90,1,3"})
+    void timeWithoutAChangeCountsAsStableUnlessALookMissesSomething(int lastChange, int misses, int expectedLooks) {
+        AtomicLong seconds = new AtomicLong();
+        AtomicInteger looks = new AtomicInteger();
+        Timeline timeline = new Timeline(Clock.systemUTC(), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+        seconds.set(100);
+
+        Optional<String> missing = new Waits(timeline)
+                .until(
+                        "it is so",
+                        Waits.RECOVERY,
+                        STABLE,
+                        () -> TimeUnit.SECONDS.toNanos(lastChange),
+                        Waits.that(() -> {
+                            seconds.addAndGet(5);
+                            return looks.incrementAndGet() > misses;
+                        }));
+
+        assertThat(missing).isEmpty();
+        assertThat(looks).hasValue(expectedLooks);
+    }
+}
