@@ -1,5 +1,4 @@
 @import gg.jte.support.ForSupport
-@import io.nonet.reports.html.DependencyGraph
 @import io.nonet.reports.html.Page
 @import io.nonet.reports.html.Page.Assets
 @import io.nonet.reports.html.Survival
@@ -11,7 +10,8 @@
 @param RunReport run
 @param Assets assets
 !{var end = run.endNanos();}
-!{var narrative = Narrative.of(run);}
+!{var narrative = Narrative.ofPage(run);}
+!{var failures = Survival.otherFailures(run);}
 <!DOCTYPE html>
 <html lang="en">
 <head>
@@ -60,43 +60,18 @@
 <p class="repeat"><span class="label">Run it again:</span> <bdi><code id="command">${run.started().command()}</code></bdi> <button type="button" id="copy" hidden>Copy</button></p>
 </header>
 <nav aria-label="Sections">
-@if(!run.failures().isEmpty())<a href="#failures">Failures</a>@endif
+@if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
 <a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif <a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
 @if(!run.tried().isEmpty())
-<section id="tried" aria-labelledby="h-tried">
-<h2 id="h-tried">Does the job survive?</h2>
-<div class="scroll"><table>
-<thead><tr><th scope="col">Disturbance</th>@if(Survival.hasSeveralJobs(run.tried()))<th scope="col">Job</th>@endif<th scope="col">Survived</th><th scope="col" class="n">Requests failed</th><th scope="col" class="n">No answer for</th><th scope="col" class="n">Back after</th><th scope="col">Left over</th><th scope="col">Why</th></tr></thead>
-<tbody>
-@for(var one : Survival.rows(run.tried()))
-<tr class="${Survival.survived(one) ? "kept" : "broken"}"><th scope="row">${one.disturbance()}</th>@if(Survival.hasSeveralJobs(run.tried()))<td>${Survival.job(one)}</td>@endif<td>@if(Survival.survived(one))<span class="ok" aria-hidden="true">✓</span> yes@else<strong>${Survival.word(one)}</strong>@endif</td><td class="n">${Survival.requests(one)}</td><td class="n">${Survival.seconds(one.longestSilence())}</td><td class="n">${Survival.seconds(one.backAfter())}</td><td>${Survival.leftOver(one)}</td><td>@for(var line : Survival.lead(one))<p>${line}</p>@endfor@for(var line : one.reason().lines().toList())<p>${line}</p>@endfor@for(var remark : Survival.remarks(one))<p class="note">${remark}</p>@endfor</td></tr>
-@endfor
-</tbody></table></div>
-@template.dependencies(graph = DependencyGraph.of(run.tried()))
-@if(!Survival.asked(run.tried()).isEmpty())
-<h3>Asked</h3>
-<ul>@for(var asked : Survival.asked(run.tried()))<li>${asked}</li>@endfor</ul>
+@template.trial(run = run)
 @endif
-@if(!Survival.notChecked(run.tried()).isEmpty())
-<h3>Not checked</h3>
-<ul>@for(var gap : Survival.notChecked(run.tried()))<li>${gap}</li>@endfor</ul>
-@endif
-@if(!Survival.advice(run.tried()).isEmpty())
-<h3>What to change in the job file</h3>
-@for(var advice : Survival.advice(run.tried()))
-<p><strong>${advice.stanza()}</strong>: ${advice.why()}</p>
-<pre>${advice.lines()}</pre>
-@endfor
-@endif
-</section>
-@endif
-@if(!run.failures().isEmpty())
+@if(!failures.isEmpty())
 <section id="failures" aria-labelledby="h-failures">
 <h2 id="h-failures">Failures</h2>
 <ol class="failures">
-@for(var failure : run.failures())
+@for(var failure : failures)
 <li><a class="failure" href="#seen" data-at="${Words.plainSeconds(failure.nanos())}"><time>${Words.at(failure.nanos())}</time> <strong><bdi>${failure.what()}</bdi></strong> <span class="go">show the events 5 s before and after</span></a>
 @if(!failure.why().isBlank())<pre>${failure.why().strip()}</pre>@endif
 </li>

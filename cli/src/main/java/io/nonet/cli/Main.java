@@ -5,8 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.Table;
+import io.nonet.cli.command.Terminal;
 import io.nonet.cli.dashboard.DashboardCommand;
 import io.nonet.cli.fault.FaultsCommand;
 import io.nonet.cli.fault.HealCommand;
@@ -67,6 +68,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  ./nonet try web.nomad          test whether this job survives failures",
             "  ./nonet up                     launch the nine nodes",
             "  eval \"$(./nonet env)\"          connect the consul and nomad commands to them",
             "  ./nonet exec consul-0 -- sh    open a shell on a node",
@@ -77,7 +79,10 @@ import picocli.CommandLine.Spec;
             "130 interrupted."
         })
 public final class Main implements Callable<Integer> {
-    /** All commands by name, in the order in which help lists them. The last two are hidden. */
+    /** Picocli refuses less. */
+    private static final int NARROWEST_HELP = 55;
+
+    /** All commands by name. The last two are hidden. */
     private static final Map<String, Supplier<CliCommand>> COMMANDS = new LinkedHashMap<>();
 
     static {
@@ -203,6 +208,15 @@ public final class Main implements Callable<Integer> {
         COMMANDS.forEach(
                 (name, command) -> line.addSubcommand(name, command.get().toCommandLine(context)));
         line.addSubcommand("help", new CommandLine.HelpCommand());
+        new HelpGroups()
+                .add("Test your jobs", "try report")
+                .add("Launch and remove a cluster", "up status list stop start down sweep")
+                .add("Work with it", "env ui dashboard exec logs cp image forward load")
+                .add("Break and heal it", "partition slow loss disk starve kill pause resume restart seal faults heal")
+                .add("Operate it", "upgrade configure node snapshot rotate")
+                .add("Test Consul and Nomad", "scenario torture judge bug")
+                .add("Set up Nonet", "doctor selftest versions completion help")
+                .arrangeCommands(line);
         return configure(line);
     }
 
@@ -217,7 +231,7 @@ public final class Main implements Callable<Integer> {
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
                 .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))
                 .setOut(context.terminal().outputWriter())
-                .setUsageHelpWidth(Table.WIDTH)
+                .setUsageHelpWidth(Math.max(NARROWEST_HELP, Terminal.textWidth()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
                 .setParameterExceptionHandler(errors)

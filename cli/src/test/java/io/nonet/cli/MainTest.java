@@ -71,6 +71,20 @@ class MainTest {
     }
 
     @Test
+    void helpHasAGroupForEachCommandAndEachOptionOfTry() {
+        assertThat(run("--help")).isEqualTo(ExitCode.OK);
+        assertThat(run("try", "--help")).isEqualTo(ExitCode.OK);
+
+        assertThat(terminal.printed().lines().filter(line -> line.matches("  [a-z]+ .*")))
+                .first()
+                .asString()
+                .startsWith("  try ");
+        assertThat(terminal.printed())
+                .containsSubsequence("--stand-ins", "--acl")
+                .doesNotContain("Others:");
+    }
+
+    @Test
     void completesCommandsInEachShell() throws Exception {
         assertThat(run("completion", "fish")).isEqualTo(ExitCode.OK);
         assertThat(terminal.printed())

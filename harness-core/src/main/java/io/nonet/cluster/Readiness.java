@@ -46,6 +46,9 @@ public final class Readiness {
     /** The shortest time between two records in the run file of what a wait is for. */
     private static final Duration RECORD_INTERVAL = Duration.ofSeconds(1);
 
+    /** A server that was down gets its vote back after 10 s, so a wait of this length is worth a word. */
+    private static final Duration LONG_WAIT = Duration.ofSeconds(15);
+
     private final Cluster cluster;
     private final List<AgentSystem> systems;
     /** A stage is checked once the one before it holds: without leaders, the other checks would all fail. Cheap checks come first. */
@@ -226,6 +229,9 @@ public final class Readiness {
         Thread waiting = Thread.currentThread();
         // A thread that was interrupted before is cleaning up, and needs the cluster for that.
         boolean interruptible = !waiting.isInterrupted();
+        Runnable signOfLife = every(LONG_WAIT, LONG_WAIT, () -> cluster.timeline()
+                .record(new Observation.LogLine(
+                        "nonet", "wait", "the cluster has " + limit.toSeconds() + " s in all to get ready")));
         try {
             Awaitility.await("cluster " + cluster.name() + " is ready")
                     // Awaitility itself would go on waiting, also after a test's @Timeout.
@@ -244,6 +250,7 @@ public final class Readiness {
                         lastProblems = messages(failing);
                         recordWait();
                         if (!failing.isEmpty()) {
+                            signOfLife.run();
                             help.run();
                         }
                         return failing.isEmpty();

@@ -52,7 +52,7 @@ final class ClusterReset {
 
     private static final Duration POLL = Duration.ofMillis(50);
     /** A reset that takes longer logs what it is waiting for. */
-    private static final Duration LOG_AFTER = Duration.ofSeconds(1);
+    private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private final Cluster cluster;

@@ -103,6 +103,18 @@ public final class ClusterRun implements AutoCloseable {
         new ClusterReset(run.cluster()).run();
     }
 
+    /**
+     * Gives the cluster back while the run goes on; a launched one is removed. Safe to repeat.
+     *
+     * @param savesLogs whether the nodes' logs and state are saved first
+     */
+    public void giveBack(boolean savesLogs) {
+        if (savesLogs) {
+            run.saveEvidence();
+        }
+        run.giveBack();
+    }
+
     /** Records the verdict, saves the nodes' logs and state unless the run has passed, and gives the cluster back. */
     public void finish(Verdict verdict, String reason) {
         run.finish(verdict == Verdict.PASSED ? null : new NotPassed(verdict, reason));

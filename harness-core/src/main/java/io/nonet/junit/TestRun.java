@@ -36,6 +36,7 @@ final class TestRun implements LaunchFailure {
 
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
+    private volatile boolean isGivenBack;
     private volatile boolean finished;
 
     /** @param keepPolicy what to keep after the test */
@@ -95,7 +96,23 @@ final class TestRun implements LaunchFailure {
             recordEnd(failure);
         } finally {
             finished = true;
-            giveBack.run();
+            giveBack();
+        }
+    }
+
+    /** Gives the cluster back before the run ends. Safe to repeat. */
+    void giveBack() {
+        Runnable once = giveBack;
+        giveBack = () -> {};
+        isGivenBack = true;
+        once.run();
+    }
+
+    /** Saves the logs and the state of its cluster, if it has one. */
+    void saveEvidence() {
+        if (cluster != null && !isGivenBack && keepPolicy != Keep.NEVER) {
+            // A step, so that a command shows what it is waiting for.
+            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster()));
         }
     }
 
@@ -126,9 +143,8 @@ final class TestRun implements LaunchFailure {
                     timeline().redaction().apply(result.reason()),
                     record.command());
         }
-        if (cluster != null && keepPolicy != Keep.NEVER && (!passed || keep())) {
-            // A step, so that a command shows what it is waiting for. The run file has already ended.
-            new Story(timeline()).step("save the nodes' logs and state", () -> attachEvidence(cluster()));
+        if (!passed || keep()) {
+            saveEvidence();
         }
         if (keep()) {
             folder().keep();

@@ -43,11 +43,15 @@ public abstract class CliCommand implements Callable<Integer> {
     public final CommandLine toCommandLine(CliContext given) {
         CommandLine line = new CommandLine(this);
         use(given);
+        arrangeHelp(line);
         line.getSubcommands()
                 .values()
                 .forEach(subcommand -> subcommand.<CliCommand>getCommand().use(given));
         return line;
     }
+
+    /** For a command with so many options that its help needs {@link HelpGroups}. */
+    protected void arrangeHelp(CommandLine line) {}
 
     private void use(CliContext given) {
         context = given;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Formats rows as text in aligned columns, two spaces apart.
  *
- * <p>On a terminal, the widest cells are wrapped at spaces and after commas, so that lines have at most {@link #WIDTH} characters. A
+ * <p>On a terminal, the widest cells are wrapped at spaces and after commas, so that lines fit, and have at most {@link #WIDTH} characters. A
  * line gets wider only if a part of a cell that cannot be wrapped is too long. Elsewhere, such as in a pipe, each row is one line,
  * because scripts read it by line.
  */
@@ -39,7 +39,7 @@ public final class Table {
     /** All lines, the header first, without trailing spaces. */
     public List<String> lines() {
         if (Terminal.printsToTerminal()) {
-            return lines(WIDTH);
+            return lines(Terminal.textWidth());
         }
         Table flat = new Table(rows.get(0).toArray(new String[0]));
         rows.stream()

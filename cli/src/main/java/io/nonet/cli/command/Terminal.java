@@ -23,6 +23,7 @@ import java.util.Timer;
 import java.util.TimerTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Prints results on standard output, and messages on standard error. No other class uses these streams.
@@ -33,6 +34,12 @@ public final class Terminal {
     private static final int INPUT = 0;
     private static final int OUTPUT = 1;
     private static final int ERRORS = 2;
+    /** A wrapped line would take up two lines of the screen, and the next drawing would start in the wrong one. */
+    private static final String NO_WRAP = "\u001b[?7l";
+
+    private static final String WRAP = "\u001b[?7h";
+    private static final int NARROWEST = 30;
+
     /** The program's name in the texts of this code, as in a checkout. */
     private static final String IN_CHECKOUT = "./nonet";
     /** Not part of another path, such as {@code ../nonet}. */
@@ -46,6 +53,7 @@ public final class Terminal {
     private final PrintStream err;
     private final boolean live;
     private final boolean colours;
+    private List<String> board = List.of();
 
     /**
      * Writes to these streams.
@@ -65,7 +73,7 @@ public final class Terminal {
         return new Terminal(
                 new PrintStream(new Output(), false, UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), false, UTF_8),
-                !kind.equals("dumb") && isTerminal(ERRORS),
+                !kind.equals("dumb") && (Boolean.getBoolean("nonet.terminal.errors") || isTerminal(ERRORS)),
                 // Any value counts but an empty one: https://no-color.org.
                 environment.getOrDefault("NO_COLOR", "").isEmpty());
     }
@@ -81,8 +89,23 @@ public final class Terminal {
     }
 
     /** Whether standard output is a terminal, not a file or a pipe. The start script sets this, also where Java cannot tell. */
-    static boolean printsToTerminal() {
+    public static boolean printsToTerminal() {
         return Boolean.getBoolean("nonet.terminal");
+    }
+
+    /** The width of the window when the program started; the start script sets it. */
+    public static int columns() {
+        return Math.max(NARROWEST, Integer.getInteger("nonet.terminal.columns", Table.WIDTH));
+    }
+
+    /** The same for its height. */
+    public static int rows() {
+        return Integer.getInteger("nonet.terminal.rows", 24);
+    }
+
+    /** The width to which text on standard output is wrapped. */
+    public static int textWidth() {
+        return printsToTerminal() ? Math.min(Table.WIDTH, columns()) : Table.WIDTH;
     }
 
     /** Prints a line on standard output. Control characters are escaped, in a way that keeps JSON valid and its meaning. */
@@ -101,8 +124,31 @@ public final class Terminal {
     }
 
     /** Prints a message on standard error, with control characters escaped. */
-    public void say(String line) {
+    public synchronized void say(String line) {
+        List<String> below = board;
+        show(List.of());
         err.println(VisibleText.ofLines(withStartedName(line)));
+        show(below);
+    }
+
+    /**
+     * Shows lines below all messages, in place of those that it showed before. Only for a {@linkplain #live() live} terminal.
+     *
+     * @param lines fewer than the window has; they are not escaped
+     */
+    public synchronized void show(List<String> lines) {
+        if (!lines.equals(board)) {
+            String up = board.isEmpty() ? "" : "\r\u001b[" + board.size() + "A";
+            err.print(NO_WRAP + up
+                    + lines.stream().map(line -> line + "\u001b[K\n").collect(Collectors.joining()) + "\u001b[J"
+                    + WRAP);
+            board = List.copyOf(lines);
+        }
+    }
+
+    /** Leaves the lines that it {@linkplain #show shows} on the screen for good. */
+    public synchronized void keepShown() {
+        board = List.of();
     }
 
     /** Prints a message after each interval, until the timer is cancelled. */

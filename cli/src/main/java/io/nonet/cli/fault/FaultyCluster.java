@@ -11,6 +11,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
+import io.nonet.cli.command.StepPrinter;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
@@ -18,8 +19,6 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Readiness;
-import io.nonet.observe.Observation;
-import io.nonet.observe.Observation.LogLine;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -76,14 +75,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
      */
     public static FaultyCluster find(CliContext context, String name) {
         Cluster cluster = context.attach(name);
-        // A wait for readiness logs what it still waits for, once it has lasted a second.
-        cluster.timeline().addListener(seen -> {
-            if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
-                context.terminal().say("  " + line.text());
-            } else if (seen.observation() instanceof Observation.Step step && step.isWarning()) {
-                context.terminal().say("nonet: warning: " + step.description());
-            }
-        });
+        cluster.timeline().addListener(new StepPrinter(context.terminal()::say, false));
         return new FaultyCluster(context, cluster, Chaos.on(cluster));
     }
 

@@ -4,19 +4,15 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.InterruptHandler;
+import io.nonet.cli.command.StepPrinter;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.SoleUse;
-import io.nonet.observe.Observation.LogLine;
-import io.nonet.observe.Observation.Step;
-import io.nonet.observe.Observation.StepStage;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,19 +24,7 @@ abstract class OperatorCommand extends ClusterCommand {
     public final Integer call() {
         checkArguments();
         Cluster cluster = context.openUnexpired(name());
-        Set<String> problems = ConcurrentHashMap.newKeySet();
-        cluster.timeline().addListener(seen -> {
-            if (seen.observation() instanceof LogLine line && line.service().equals("readiness")) {
-                if (problems.add(line.text())) {
-                    terminal.say("  " + line.text());
-                }
-            } else if (seen.observation() instanceof Step step && step.isWarning()) {
-                warn(List.of(step.description()));
-            } else if (seen.observation() instanceof Step step && step.stage() == StepStage.STARTED) {
-                problems.clear();
-                terminal.say("nonet: " + step.description());
-            }
-        });
+        cluster.timeline().addListener(new StepPrinter(terminal::say, true));
         SoleUse use = SoleUse.begin(cluster.directory());
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
             run(cluster, handler);

@@ -141,7 +141,7 @@ public final class JobCluster extends CommandOptions {
         }
     }
 
-    private static String withoutSecrets(List<JobFile> files, String text) {
+    public static String withoutSecrets(List<JobFile> files, String text) {
         String hidden = text;
         for (JobFile file : files) {
             hidden = file.withoutSecrets(hidden);

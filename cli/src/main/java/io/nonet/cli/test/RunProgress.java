@@ -1,12 +1,12 @@
 package io.nonet.cli.test;
 
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.StepPrinter;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Phase;
 import io.nonet.observe.Observation.RunFinished;
@@ -42,7 +42,7 @@ public final class RunProgress implements ObservationListener {
     }
 
     /** Prints nothing more: after an interrupt, what happens does not belong to the test. */
-    void silence() {
+    public void silence() {
         silent = true;
     }
 
@@ -126,15 +126,12 @@ public final class RunProgress implements ObservationListener {
             return Optional.of(
                     tried.disturbance() + job + ", survived: " + Survival.word(tried) + " – " + tried.reason());
         }
-        if (observation instanceof LogLine line && line.node().equals("nonet")) {
-            return Optional.of("still waiting: " + line.text());
-        }
         if (observation instanceof Phase phase) {
             return Optional.of("[" + phase.name() + "]  " + HumanText.seconds(phase.duration()));
         }
         if (observation instanceof RunFinished finished && finished.verdict() != Verdict.PASSED) {
             return Optional.of(finished.verdict() + ": " + finished.reason());
         }
-        return Optional.empty();
+        return StepPrinter.signOfLife(observation).map("still waiting: "::concat);
     }
 }

@@ -99,7 +99,7 @@ public record ScenarioRunner(
     /** Runs the scenarios. Returns their results once all launched clusters are removed. */
     ScenarioOutcomes execute() {
         ScenarioProgress progress = new ScenarioProgress(context.terminal(), context.clock());
-        return TestInterrupt.guard(context, cluster, progress.lines, () -> {
+        return TestInterrupt.guard(context, cluster, progress.lines::silence, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
                 for (ScenarioDescription scenario : scenarios) {

@@ -76,7 +76,7 @@ public final class SelftestCommand extends CliCommand {
                 .toList());
         ScenarioSettings.logNoFailures();
         RunProgress progress = new RunProgress(terminal);
-        return TestInterrupt.guard(context, Optional.empty(), progress, () -> run(topology, file, progress));
+        return TestInterrupt.guard(context, Optional.empty(), progress::silence, () -> run(topology, file, progress));
     }
 
     private int run(Topology topology, Path file, RunProgress progress) {

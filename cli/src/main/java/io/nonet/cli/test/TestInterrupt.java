@@ -23,12 +23,13 @@ public final class TestInterrupt {
      * Runs tests in this thread, and returns their result. Never returns if the process is ending.
      *
      * @param cluster the existing cluster that they run on; empty if they launch new ones
+     * @param silence ends their progress on the terminal
      */
-    public static <T> T guard(CliContext context, Optional<String> cluster, RunProgress progress, Supplier<T> tests) {
+    public static <T> T guard(CliContext context, Optional<String> cluster, Runnable silence, Supplier<T> tests) {
         Thread thread = Thread.currentThread();
         CountDownLatch ended = new CountDownLatch(1);
         try (InterruptHandler handler =
-                new InterruptHandler(signal -> stop(context, cluster, progress, thread, ended))) {
+                new InterruptHandler(signal -> stop(context, cluster, silence, thread, ended))) {
             try {
                 return tests.get();
             } finally {
@@ -46,9 +47,9 @@ public final class TestInterrupt {
      * to this process only, and could outlive it.
      */
     private static void stop(
-            CliContext context, Optional<String> cluster, RunProgress progress, Thread tests, CountDownLatch ended) {
+            CliContext context, Optional<String> cluster, Runnable silence, Thread tests, CountDownLatch ended) {
         Terminal terminal = context.terminal();
-        progress.silence();
+        silence.run();
         terminal.say("\nnonet: interrupted; "
                 + cluster.map(name -> "resetting cluster " + name + " ...")
                         .orElse("removing the launched clusters ..."));

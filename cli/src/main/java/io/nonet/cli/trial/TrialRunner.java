@@ -1,36 +1,49 @@
 package io.nonet.cli.trial;
 
+import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HumanText;
+import io.nonet.cli.test.JobCluster;
 import io.nonet.cli.test.RunProgress;
 import io.nonet.cli.test.TestInterrupt;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.ShutdownHook;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
-import io.nonet.topology.Topology;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TrialOptions;
 import io.nonet.trial.internal.run.TrialRun;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/**
- * Runs a trial on clusters that it launches or resets, and records a run for each.
- *
- * @param cluster the existing cluster to run on; empty to launch new ones
- * @param clusters how many
- * @param command the command line that repeats the trial
- */
-record TrialRunner(
-        CliContext context, Topology topology, Optional<String> cluster, int clusters, long seed, String command) {
-    /** That of the scenario {@code survival}, so that the runs of both can be compared, also with those of earlier releases. */
-    private static final String RUN_NAME = "SurvivalScenario-survivesEachDisturbance";
+/** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
+final class TrialRunner {
+    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Pattern JOB_ID = Pattern.compile("(?m)^\\s*(?:job|\"ID\"\\s*:)\\s*\"([^\"]+)\"");
+
+    private final CliContext context;
+    private final TrialOptions trial;
+    private final TrialLayout layout;
+    private final String command;
+    private final List<String> jobs;
+    private final TrialProgress progress;
+    private final RunProgress steps;
+    private final List<RecordedCluster> clusters = new ArrayList<>();
 
     /**
      * How a trial ended.
@@ -39,50 +52,124 @@ record TrialRunner(
      */
     record Ended(TrialResult result, int exitCode, List<Path> folders) {}
 
-    /** Returns once all launched clusters are removed. */
-    Ended run(TrialOptions trial) {
-        RunProgress progress = new RunProgress(context.terminal());
-        progress.say("nonet try (seed " + seed + ")");
-        return TestInterrupt.guard(context, cluster, progress, () -> {
-            List<ClusterRun> runs = new ArrayList<>();
+    /**
+     * Prepares a trial.
+     *
+     * @param command the command line that repeats it
+     * @param isVerbose whether it prints each step
+     */
+    TrialRunner(CliContext context, TrialOptions trial, TrialLayout layout, String command, boolean isVerbose) {
+        this.context = context;
+        this.trial = trial;
+        this.layout = layout;
+        this.command = command;
+        this.jobs = trial.read
+                .map(read -> read.stream().map(job -> job.spec().id()))
+                .orElseGet(() -> trial.files.stream().map(TrialRunner::likelyId))
+                .map(id -> JobCluster.withoutSecrets(trial.files, id))
+                .toList();
+        this.progress = new TrialProgress(context.terminal(), context.clock(), trial.selection.all(), !isVerbose);
+        this.steps = new RunProgress(context.terminal());
+        if (!isVerbose) {
+            steps.silence();
+        }
+    }
+
+    /** A running cluster parses the file only once the run has its name. */
+    private static String likelyId(JobFile file) {
+        return JOB_ID.matcher(file.hcl())
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElseGet(() -> file.name().replaceAll(".*/|\\..*", ""));
+    }
+
+    /**
+     * Returns once all launched clusters are removed.
+     *
+     * @param tell gets the result before that, and before any logs are saved
+     */
+    Ended run(Consumer<Ended> tell) {
+        int count = layout.shares().size();
+        context.terminal()
+                .say("Trying " + title() + " on "
+                        + layout.running().map("cluster "::concat).orElse(HumanText.count(count, "cluster")) + " (seed "
+                        + trial.seed + ")");
+        return TestInterrupt.guard(context, layout.running(), this::silence, () -> {
+            Ending ofAll = new Ending(Verdict.INCONCLUSIVE, "the run ended without a verdict");
             try {
-                // The first one last, so that runs/latest is the run with all results.
-                for (int number = clusters; number >= 1; number--) {
-                    runs.add(0, begin(number, progress));
+                Ended ended = runWithProgress();
+                ofAll = new Ending(ended.result().verdict(), ended.result().reason());
+                if (!ShutdownHook.isProcessEnding()) {
+                    tell.accept(ended);
+                    context.terminal()
+                            .say("\n" + (ended.result().survived() ? "" : "saving the logs, and ")
+                                    + layout.running()
+                                            .map(name -> "resetting cluster " + name)
+                                            .orElse(count == 1 ? "removing the cluster" : "removing the clusters")
+                                    + " ...");
                 }
-                return run(trial, runs);
+                return ended;
             } finally {
-                progress.say(cluster.map(name -> "resetting cluster " + name + ", for at most 1 min ...")
-                        .orElse("removing what is left of the clusters ..."));
-                Parallel.forEach(runs, run -> close(run, progress));
+                close(ofAll);
             }
         });
     }
 
-    /** The result holds, even if the cluster fails afterwards. */
-    private static void close(ClusterRun run, RunProgress progress) {
-        try {
-            run.close();
-        } catch (RuntimeException e) {
-            progress.say("nonet: the cluster was not cleaned up: " + Story.reason(e));
-        }
+    private void silence() {
+        progress.end();
+        steps.silence();
     }
 
-    private ClusterRun begin(int number, RunProgress progress) {
-        String title = "what your job survives" + (number == 1 ? "" : ", on cluster " + number);
-        String name = RUN_NAME + (number == 1 ? "" : "OnCluster" + number);
-        ClusterRun run = ClusterRun.begin(context.workingDirectory(), topology, cluster, name, title, seed, command);
-        run.timeline().addListener(clusters == 1 ? progress : progress.labelled("[" + number + "] "));
-        return run;
+    private String title() {
+        return (jobs.size() == 1 ? "job " : "jobs ") + Phrases.some(jobs);
     }
 
-    private Ended run(TrialOptions trial, List<ClusterRun> runs) {
+    /** The first run has the verdict of all. It holds even if a cluster fails afterwards. */
+    private void close(Ending ofAll) {
+        Parallel.forEach(clusters, cluster -> {
+            try {
+                cluster.close(cluster.verdict()
+                        .filter(any -> !cluster.equals(clusters.get(0)))
+                        .orElse(ofAll));
+            } catch (RuntimeException e) {
+                if (!ShutdownHook.isProcessEnding()) {
+                    context.terminal().say("nonet: the cluster was not cleaned up: " + Story.reason(e));
+                }
+            }
+        });
+    }
+
+    private RecordedCluster begin(List<Disturbance> share) {
+        int number = clusters.size() + 1;
+        String name = "try-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more");
+        ClusterRun run = ClusterRun.begin(
+                context.workingDirectory(),
+                layout.shape().apply(share),
+                layout.running(),
+                name + (number == 1 ? "" : "-cluster-" + number),
+                "try " + title() + (number == 1 ? "" : ", cluster " + number),
+                trial.seed,
+                command);
+        run.timeline().addListener(layout.shares().size() == 1 ? steps : steps.labelled("[" + number + "] "));
+        RecordedCluster cluster = new RecordedCluster(run, share, progress);
+        clusters.add(cluster);
+        clusters.get(0).folder().makeLatest();
+        return cluster;
+    }
+
+    private RecordedCluster alone(List<Disturbance> rest) {
+        Parallel.forEach(clusters, RecordedCluster::remove);
+        return begin(rest);
+    }
+
+    private Ended runWithProgress() {
+        layout.shares().forEach(this::begin);
         TrialResult result;
         int code;
-        try {
-            // A running cluster knows the thread that uses it, to interrupt it.
-            result = TrialRun.run(
-                    trial, runs.size() == 1 ? List.of(runs.get(0).borrow()) : Parallel.map(runs, ClusterRun::borrow));
+        RepeatedWork ticks = RepeatedWork.start(TICK, List.of(progress::tick));
+        try (ticks) {
+            result = TrialRun.run(trial, List.copyOf(clusters), this::alone);
             code = ExitCode.of(result.verdict());
         } catch (RuntimeException e) {
             if (ExitCode.of(e) == ExitCode.INTERNAL) {
@@ -90,20 +177,29 @@ record TrialRunner(
             }
             // Only the trial itself can blame the job.
             code = ExitCode.of(e) == ExitCode.FAILED ? ExitCode.INCONCLUSIVE : ExitCode.of(e);
-            Verdict verdict = code == ExitCode.UNUSABLE ? Verdict.UNSUPPORTED : Verdict.INCONCLUSIVE;
-            Timeline timeline = runs.get(0).timeline();
-            result = new TrialResult(
-                    verdict,
-                    timeline.redaction().apply(Story.reason(e)),
-                    timeline.snapshot().values(JobTried.class),
-                    timeline.snapshot().values(Step.class).stream()
-                            .filter(Step::isWarning)
-                            .map(Step::description)
-                            .toList());
+            result = soFar(code == ExitCode.UNUSABLE ? Verdict.UNSUPPORTED : Verdict.INCONCLUSIVE, Story.reason(e));
+        } finally {
+            silence();
         }
-        TrialResult ofAll = result;
-        Parallel.forEach(runs, run -> run.finish(ofAll.verdict(), ofAll.reason()));
         return new Ended(
-                result, code, runs.stream().map(run -> run.folder().path()).toList());
+                result,
+                code,
+                clusters.stream().map(cluster -> cluster.folder().path()).toList());
+    }
+
+    private TrialResult soFar(Verdict verdict, String reason) {
+        String hidden = reason;
+        List<JobTried> tried = new ArrayList<>();
+        Set<String> warnings = new LinkedHashSet<>();
+        for (RecordedCluster cluster : clusters) {
+            Timeline timeline = cluster.timeline();
+            hidden = timeline.redaction().apply(hidden);
+            tried.addAll(timeline.snapshot().values(JobTried.class));
+            timeline.snapshot().values(Step.class).stream()
+                    .filter(Step::isWarning)
+                    .map(Step::description)
+                    .forEach(warnings::add);
+        }
+        return new TrialResult(verdict, hidden, tried, List.copyOf(warnings));
     }
 }

@@ -2,8 +2,10 @@ package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile;
+import io.nonet.cli.command.Terminal;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.JobCluster;
@@ -22,6 +24,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Selection;
+import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.TrialOptions;
 import io.nonet.trial.internal.run.TrialPlan;
 import java.nio.file.Files;
@@ -34,6 +37,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,9 +47,7 @@ import picocli.CommandLine.Parameters;
         name = "try",
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
-            "Runs job files on a new cluster that fits them, which is removed afterwards. Disturbs the jobs in one way"
-                    + " after another while clients send requests to their services. Prints what they survived, what"
-                    + " was asked and what nobody checked, and the lines to change; run the command again to verify them.",
+            "Runs job files on new clusters that fit them, and disturbs the jobs while clients send requests. Prints the result, the lines to change, and the evidence.",
             "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
                     + " environment."
         },
@@ -55,14 +57,12 @@ import picocli.CommandLine.Parameters;
             "  ./nonet try --dry-run jobs/",
             "  nomad job inspect web | ./nonet try - --stand-ins",
             "  ./nonet try web.nomad --layout three --plain-api",
-            "  ./nonet try jobs/ --parallel 3 --request 'shop POST /orders item=7'",
+            "  ./nonet try jobs/ --request 'shop POST /orders item=7'",
             "  ./nonet try db.nomad --max-outage 60s --check ./write-then-read.sh",
             "  ./nonet try web.nomad --cluster nonet --json | jq .disturbances"
         })
 public final class TryCommand extends CliCommand {
 
-    /** Each has nine containers. */
-    private static final int MOST_CLUSTERS = 8;
     /** Random seeds are below this limit, so that they are easy to type. */
     private static final int SEED_LIMIT = 1_000_000;
 
@@ -144,8 +144,12 @@ public final class TryCommand extends CliCommand {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "Share the disturbances among N new clusters. Default: 1.")
-    private int parallel = 1;
+            description =
+                    "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as this computer bears; 1 with --check.")
+    private @Nullable Integer parallel;
+
+    @Option(names = "--verbose", description = "Print each step and each wait.")
+    private boolean verbose;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")
     private boolean json;
@@ -166,6 +170,27 @@ public final class TryCommand extends CliCommand {
     private final TopologyOptions options = new TopologyOptions();
 
     @Override
+    protected void arrangeHelp(CommandLine line) {
+        new HelpGroups()
+                .add("For a first run", "--against --stand-ins --var --var-file --max-outage --dry-run --help")
+                .add(
+                        "What clients ask, and what counts",
+                        "--request --request-timeout --service --check --through --cache --no-writes")
+                .add(
+                        "What the job needs",
+                        "--key --key-file --nomad-variable --nomad-variable-file --volume --volume-on --meta --payload --allow-privileged")
+                .add(
+                        "Vault and Connect",
+                        "--secret --secret-file --vault-policy --vault-setup --vault --intention --config-entry --connect")
+                .add("Images", "--registry-login --registry-mirror --proxy")
+                .add(
+                        "The cluster",
+                        "--layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --offline --client-disks")
+                .add("The run and its output", "--parallel --hold --seed --json --verbose --debug")
+                .arrangeOptions(line);
+    }
+
+    @Override
     public Integer call() {
         Selection selection = Selection.parse(against);
         if (settings.hasStandIns()) {
@@ -180,36 +205,40 @@ public final class TryCommand extends CliCommand {
         TrialOptions trial = trial(paths, selection);
         trial.seed = seed;
         Topology base = topology();
-        TrialPlan plan = plan(base, selection);
+        requireNodes(base, selection);
         FittedCluster fitted;
         try {
             fitted = fit(base, trial);
         } catch (JobFileException e) {
             TrialResult refused = new TrialResult(Verdict.INCONCLUSIVE, Story.reason(e), List.of(), List.of());
-            return print(
-                    refused, new TryOutput.Setting(List.of(), trial.onlyStarts()), Optional.empty(), ExitCode.USAGE);
+            TryOutput.Setting setting = new TryOutput.Setting(List.of(), trial.onlyStarts());
+            tell(refused, setting, ExitCode.USAGE);
+            return finish(refused, setting, Optional.empty(), ExitCode.USAGE);
         }
         Topology topology = fitted.topology();
         if (through == Balancer.TRAEFIK) {
             var unused = context.engine().get().prepareTraefik(terminal::say);
         }
         ScenarioSettings.logNoFailures();
-        int clusters = Math.max(1, Math.min(parallel, plan.runs().size()));
-        int processors = Runtime.getRuntime().availableProcessors();
-        if (clusters > processors) {
-            warn(List.of(clusters + " clusters on " + HumanText.count(processors, "processor")
-                    + " may be so slow that requests to a sound job fail. Repeat a failure without --parallel."));
-        }
-        Ended ended = new TrialRunner(
-                        context, topology, settings.cluster(), clusters, seed, repeatCommand(seed, topology))
-                .run(trial);
+        TryOutput.Setting setting = new TryOutput.Setting(fitted.assumed(), trial.onlyStarts());
+        Ended ended = new TrialRunner(context, trial, layout(trial, topology), repeatCommand(seed, topology), verbose)
+                .run(early -> tell(early.result(), setting, early.exitCode()));
         String job = files.get(0).toString();
         Optional<Path> page = ScenarioRunner.report(context, "nonet try " + job, ended.folders())
                 .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
                         .filter(Files::exists)
                         .orElse(index));
-        return print(
-                ended.result(), new TryOutput.Setting(fitted.assumed(), trial.onlyStarts()), page, ended.exitCode());
+        return finish(ended.result(), setting, page, ended.exitCode());
+    }
+
+    private TrialLayout layout(TrialOptions trial, Topology topology) {
+        // A check may keep its state in one file, so it runs on several clusters at once only if the user says so.
+        Optional<Integer> wanted = Optional.ofNullable(parallel).or(() -> trial.check.map(any -> 1));
+        if (wanted.equals(Optional.of(1)) || settings.cluster().isPresent() || trial.onlyStarts()) {
+            return TrialLayout.single(trial, topology, settings.cluster());
+        }
+        boolean mayShrink = options.leavesClientsOpen(context) && !options.choosesNodes(context);
+        return TrialLayout.sideBySide(context, trial, topology, wanted, mayShrink);
     }
 
     private int dryRun() {
@@ -233,17 +262,26 @@ public final class TryCommand extends CliCommand {
         return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
     }
 
-    private int print(TrialResult result, TryOutput.Setting setting, Optional<Path> page, int exitCode) {
+    /** Prints what a person waits for. */
+    private void tell(TrialResult result, TryOutput.Setting setting, int exitCode) {
         warn(result.warnings());
+        if (exitCode == ExitCode.USAGE) {
+            terminal.say("nonet: " + result.reason());
+        } else if (!json) {
+            if (Terminal.printsToTerminal()) {
+                terminal.print("");
+            }
+            TryOutput.lines(result, setting, context.workingDirectory()).forEach(terminal::print);
+        }
+    }
+
+    /** Prints what needs the page, and returns the exit code. */
+    private int finish(TrialResult result, TryOutput.Setting setting, Optional<Path> page, int exitCode) {
         if (json) {
             terminal.print(TryOutput.json(files.get(0).toString(), result, setting, page)
                     .toPrettyString());
         } else if (exitCode != ExitCode.USAGE) {
-            TryOutput.lines(result, setting, context.workingDirectory()).forEach(terminal::print);
             page.ifPresent(path -> terminal.print("report: " + path));
-        }
-        if (exitCode == ExitCode.USAGE) {
-            terminal.say("nonet: " + result.reason());
         }
         return exitCode;
     }
@@ -288,8 +326,8 @@ public final class TryCommand extends CliCommand {
 
     /** The clusters to launch, or the running one. */
     private Topology topology() {
-        if (parallel < 1 || parallel > MOST_CLUSTERS) {
-            throw wrong("--parallel: expected a number from 1 to " + MOST_CLUSTERS + ", found " + parallel);
+        if (parallel != null && (parallel < 1 || parallel > Shares.MOST_CLUSTERS)) {
+            throw wrong("--parallel: expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + parallel);
         }
 
         Optional<String> cluster = settings.cluster();
@@ -298,7 +336,7 @@ public final class TryCommand extends CliCommand {
         }
         options.requireAtMostOfflineWith("--cluster");
         jobCluster.requireNoOptions("with --cluster");
-        if (parallel > 1) {
+        if (parallel != null && parallel > 1) {
             throw wrong("--parallel: expected without --cluster, since it launches its clusters");
         }
         Cluster running = context.open(cluster.get());
@@ -308,10 +346,10 @@ public final class TryCommand extends CliCommand {
     }
 
     /**
-     * What the nodes allow. A layout or a running cluster skips the disturbances that it has too few for, unless the user has named them.
+     * A layout or a running cluster skips the disturbances that it has too few for, unless the user has named them.
      * All other lacks are errors, which need no launch to show.
      */
-    private TrialPlan plan(Topology topology, Selection selection) {
+    private void requireNodes(Topology topology, Selection selection) {
         boolean isLayout = settings.cluster().isPresent() || options.choosesLayout(context);
         String source = isLayout ? "the cluster" : options.fileName(context).orElse("the topology");
         if (topology.nomadClients().isEmpty()) {
@@ -324,7 +362,6 @@ public final class TryCommand extends CliCommand {
                     + ".\n  Add nodes, choose other disturbances with --against, or use "
                     + (isLayout ? "--layout nine." : "--no-config for nine nodes."));
         }
-        return plan;
     }
 
     /** The command line for the run file. An ellipsis replaces values that may be secret. */
@@ -346,7 +383,7 @@ public final class TryCommand extends CliCommand {
         words.addAll(noWrites ? List.of("--no-writes") : List.of());
         Optional.ofNullable(through).ifPresent(balancer -> add.accept("--through", balancer.label()));
         Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
-        Optional.of(parallel).filter(number -> number > 1).ifPresent(number -> add.accept("--parallel", number));
+        Optional.ofNullable(parallel).ifPresent(number -> add.accept("--parallel", number));
         settings.cluster().ifPresent(name -> add.accept("--cluster", name));
         words.addAll(options.words(topology));
         return "./nonet try " + HumanText.commandLine(words);

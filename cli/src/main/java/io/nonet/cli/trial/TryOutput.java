@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.Table;
+import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.model.TrialSummary;
 import io.nonet.scenarios.trial.TrialResult;
 import java.io.File;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,70 +38,67 @@ final class TryOutput {
      */
     record Setting(List<String> assumed, boolean onlyStarts) {}
 
-    /** A table of all disturbances, what was found in each, what the verdict covers, what to change, and the verdict. */
+    /** The result in one sentence, what to change, and the evidence: a table, what was found in each row, and what the verdict covers. */
     static List<String> lines(TrialResult result, Setting setting, Path workingDirectory) {
         List<JobTried> tried = result.disturbances();
-        List<String> lines = new ArrayList<>();
+        String sentence =
+                "Result: " + word(result, setting) + (result.substitutes().standIns() ? ", with stand-ins" : "")
+                        + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + ".";
+        // Scripts read by line.
+        List<String> lines = new ArrayList<>(
+                Table.wrap(sentence, Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
+        if (!result.survived() || setting.onlyStarts()) {
+            TrialSummary.untold(tried, result.reason()).forEach(line -> lines.addAll(wrap(line)));
+        }
+        tried.stream()
+                .collect(Collectors.groupingBy(TryOutput::file, LinkedHashMap::new, Collectors.toList()))
+                .forEach((file, own) -> lines.addAll(advice(shown(file, workingDirectory), own)));
         if (!tried.isEmpty()) {
-            lines.addAll(table(tried));
+            lines.add("");
+            lines.addAll(table(tried, Terminal.textWidth()));
+            Survival.rule(tried).ifPresent(rule -> lines.addAll(Table.wrap(rule, Terminal.textWidth())));
             lines.addAll(findings(tried));
         }
         lines.addAll(list("Assumed:", setting.assumed()));
         lines.addAll(list("Made up:", result.substitutes().madeUp()));
         lines.addAll(list("Asked:", Survival.asked(tried)));
         lines.addAll(list("Not checked:", notChecked(result, setting)));
-        tried.stream()
-                .collect(Collectors.groupingBy(TryOutput::file, LinkedHashMap::new, Collectors.toList()))
-                .forEach((file, own) -> lines.addAll(advice(shown(file, workingDirectory), own)));
-        if (!lines.isEmpty()) {
-            lines.add("");
-        }
-        lines.add("Result: " + word(result, setting) + (result.substitutes().standIns() ? ", with stand-ins." : "."));
-        if (!result.survived() || setting.onlyStarts()) {
-            untold(result).forEach(line -> lines.addAll(wrap(line)));
-        }
+        lines.addAll(list("Tried on:", Survival.clusters(tried)));
         return lines;
     }
 
-    /** The lines of the reason that the paragraphs of the disturbances do not have. It lists those under a heading, indented. */
-    private static Stream<String> untold(TrialResult result) {
-        boolean listsThem = result.disturbances().stream()
-                .anyMatch(one -> !Survival.survived(one) && result.reason().contains("\n  - " + one.disturbance()));
-        return listsThem
-                ? result.reason().lines().skip(1).filter(line -> !line.startsWith(" "))
-                : result.reason().lines();
-    }
-
-    private static List<String> table(List<JobTried> tried) {
-        boolean severalJobs = Survival.hasSeveralJobs(tried);
-        UnaryOperator<List<String>> withoutJob = cells -> severalJobs
-                ? cells
-                : Stream.concat(cells.stream().limit(1), cells.stream().skip(2)).toList();
-        Table table = new Table(withoutJob
-                .apply(List.of(
-                        "DISTURBANCE",
-                        "JOB",
-                        "SURVIVED",
-                        "REQUESTS FAILED",
-                        "NO ANSWER FOR",
-                        "BACK AFTER",
-                        "LEFT OVER"))
-                .toArray(String[]::new));
-        for (JobTried row : Survival.rows(tried)) {
-            table.row(withoutJob
-                    .apply(List.of(
-                            row.disturbance(),
-                            Survival.job(row),
-                            Survival.word(row),
-                            Survival.requests(row),
-                            Survival.seconds(row.longestSilence()),
-                            Survival.seconds(row.backAfter()),
-                            row.leftOver().isEmpty()
-                                    ? "–"
-                                    : Integer.toString(row.leftOver().size())))
-                    .toArray(String[]::new));
+    /** A narrow window loses columns from the right, which the paragraphs and the page have where they matter. */
+    static List<String> table(List<JobTried> tried, int width) {
+        Map<String, Function<JobTried, String>> columns = new LinkedHashMap<>();
+        columns.put("DISTURBANCE", JobTried::disturbance);
+        if (Survival.hasSeveralJobs(tried)) {
+            columns.put("JOB", Survival::job);
         }
-        return table.lines();
+        columns.put("SURVIVED", Survival::word);
+        int fewest = columns.size();
+        columns.put("REQUESTS FAILED", Survival::requests);
+        columns.put("MAY FAIL", Survival::mayFail);
+        columns.put("NO ANSWER FOR", row -> Survival.seconds(row.longestSilence()));
+        columns.put("BACK AFTER", row -> Survival.seconds(row.backAfter()));
+        if (tried.stream().anyMatch(one -> !one.leftOver().isEmpty())) {
+            columns.put("LEFT OVER", row -> Integer.toString(row.leftOver().size()));
+        }
+        for (int count = columns.size(); ; count--) {
+            List<Function<JobTried, String>> cells =
+                    List.copyOf(columns.values()).subList(0, count);
+            boolean isNarrow = width < Table.WIDTH;
+            Table table = new Table(columns.keySet().stream()
+                    .limit(count)
+                    .map(heading -> isNarrow ? heading.replaceFirst(" (?=\\w+$)", "\n") : heading)
+                    .toArray(String[]::new));
+            Survival.rows(tried)
+                    .forEach(row -> table.row(
+                            cells.stream().map(cell -> cell.apply(row)).toArray(String[]::new)));
+            List<String> lines = isNarrow ? table.lines(Integer.MAX_VALUE) : table.lines();
+            if (!isNarrow || count == fewest || lines.stream().allMatch(line -> line.length() <= width)) {
+                return lines;
+            }
+        }
     }
 
     /** A paragraph for each result that has something to say. Those that say the same share one. */
@@ -123,7 +122,7 @@ final class TryOutput {
         List<String> lines = new ArrayList<>();
         disturbances.forEach((paragraph, labels) -> {
             lines.add("");
-            lines.addAll(Table.wrap(String.join(", ", labels) + ", " + paragraph.get(0), Table.WIDTH));
+            lines.addAll(Table.wrap(String.join(", ", labels) + ", " + paragraph.get(0), Terminal.textWidth()));
             lines.addAll(paragraph.subList(1, paragraph.size()));
         });
         return lines;
@@ -160,7 +159,7 @@ final class TryOutput {
 
     /** Wraps a text to the width of a table, and indents it by two spaces; the lines that continue it by four. */
     private static List<String> wrap(String text) {
-        List<String> lines = Table.wrap(text.strip().replaceAll("\\s+", " "), Table.WIDTH - 4);
+        List<String> lines = Table.wrap(text.strip().replaceAll("\\s+", " "), Terminal.textWidth() - 4);
         return IntStream.range(0, lines.size())
                 .mapToObj(i -> (i == 0 ? "  " : "    ") + lines.get(i))
                 .toList();
@@ -209,6 +208,12 @@ final class TryOutput {
             ObjectNode row =
                     disturbances.addObject().put("disturbance", ofJobs.get(0).disturbance());
             add(row, Survival.together(ofJobs));
+            Survival.conditions(ofJobs.get(0)).ifPresent(conditions -> {
+                row.put("mayFail", conditions.mayFail())
+                        .put("cluster", conditions.cluster())
+                        .put("run", conditions.run().orElse(null));
+                conditions.togetherWith().forEach(row.putArray("togetherWith")::add);
+            });
             ArrayNode jobs = row.putArray("jobs");
             ofJobs.forEach(
                     one -> add(jobs.addObject().put("job", Survival.job(one)).put("file", file(one)), one));

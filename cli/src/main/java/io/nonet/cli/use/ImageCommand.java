@@ -2,15 +2,12 @@ package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.StepPrinter;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
-import io.nonet.observe.Observation;
-import io.nonet.observe.Observation.LogLine;
-import io.nonet.observe.Observation.Step;
-import io.nonet.observe.Observation.StepStage;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;
@@ -56,7 +53,7 @@ public final class ImageCommand extends CliCommand {
                     .flatMap(client -> cluster.findMachine(client).stream())
                     .filter(Machine::isUp)
                     .toList();
-            cluster.timeline().addListener(seen -> show(seen.observation()));
+            cluster.timeline().addListener(new StepPrinter(terminal::say, true));
             int code = ExitCode.OK;
             for (ImageName image : up.isEmpty() ? List.<ImageName>of() : names) {
                 code = Math.max(code, load(ClusterImages.of(cluster, up), image, up.size()));
@@ -99,16 +96,6 @@ public final class ImageCommand extends CliCommand {
                         + ". To use the copy, name " + copy + " in the job."));
             }
             return ExitCode.OK;
-        }
-
-        private void show(Observation seen) {
-            if (seen instanceof LogLine line) {
-                terminal.say("  " + line.text());
-            } else if (seen instanceof Step step && step.isWarning()) {
-                warn(List.of(step.description()));
-            } else if (seen instanceof Step step && step.stage() == StepStage.STARTED) {
-                terminal.say("nonet: " + step.description());
-            }
         }
     }
 }

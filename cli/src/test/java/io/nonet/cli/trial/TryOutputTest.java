@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TryOutputTest {
     private static final TryOutput.Setting PLAIN = new TryOutput.Setting(List.of(), false);
@@ -66,8 +68,8 @@ class TryOutputTest {
                 PLAIN,
                 Path.of("/jobs"));
         assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
-        assertThat(lines.get(1)).matches("isolated-consul-leader +yes +0 of 123456 +0.3 s +61.2 s +–");
-        assertThat(lines.get(2)).matches("drained-client +no +123456 of 123456 .*");
+        assertThat(lines).anyMatch(line -> line.matches("isolated-consul-leader +yes +0 of 123456 +– +0.3 s +61.2 s"));
+        assertThat(lines).anyMatch(line -> line.matches("drained-client +no +123456 of 123456 .*"));
         assertThat(lines)
                 .contains("full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":", "  because", "    group \"g\" {");
         assertThat(lines)
@@ -112,7 +114,7 @@ class TryOutputTest {
                 ofJob("lost-client", "web", Verdict.PASSED),
                 ofJob("lost-client", "db", Verdict.FAILED)));
 
-        assertThat(TryOutput.lines(result, PLAIN, Path.of("/jobs")).subList(1, 4))
+        assertThat(TryOutput.lines(result, PLAIN, Path.of("/jobs")).subList(4, 7))
                 .map(line -> line.replaceAll(" +", " "))
                 .satisfiesExactly(
                         row -> assertThat(row).startsWith("killed-task all yes 2 of 20"),
@@ -129,6 +131,44 @@ class TryOutputTest {
     void textJsonAndPageSayWhatWasNotChecked(@TempDir Path folder) throws IOException {
         JobTried tried = ofJob("killed-task", "worker", Verdict.INCONCLUSIVE);
         TrialResult result = new TrialResult(Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of());
+
+        assertThat(List.of(
+                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
+                        TryOutput.json("worker.nomad", result, PLAIN, Optional.empty())
+                                .toString(),
+                        page(folder, result)))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("not checked", "use --check", "a question", "its work", "two copies"));
+    }
+
+    @Test
+    void textAndPageHaveTheResultThenTheChangeThenTheFailureOnce(@TempDir Path folder) throws IOException {
+        TrialResult result = new TrialResult(
+                Verdict.FAILED,
+                "The job did not survive:\n  - drained-client: because",
+                List.of(tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE))),
+                List.of());
+        String page = page(folder, result);
+
+        assertThat(List.of(
+                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
+                        page.substring(page.indexOf("<body"), page.indexOf("id=\"timeline\""))))
+                .allSatisfy(text -> assertThat(text)
+                        .containsSubsequence("drained-client", "shutdown_delay", "2 of 123456", "because")
+                        .containsOnlyOnce("because"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 45, 60, 80})
+    void aRowOfTheTableIsOneLineInANarrowWindow(int width) {
+        assertThat(TryOutput.table(List.of(tried("lost-consul-leader", Verdict.FAILED, 2, List.of())), width))
+                .allMatch(line -> line.length() <= width)
+                .last()
+                .asString()
+                .matches("lost-consul-leader +no.*");
+    }
+
+    private static String page(Path folder, TrialResult result) throws IOException {
         RunRecord record = RunRecord.start(
                 folder,
                 "try",
@@ -138,17 +178,10 @@ class TryOutputTest {
                 Map.of(),
                 "",
                 Clock.systemUTC());
-        record.timeline().record(tried);
+        result.disturbances().forEach(record.timeline()::record);
         record.finish(result.verdict(), result.reason());
         RunIndex.writeReports(folder, "try", List.of(record.folder().runFile()));
-
-        assertThat(List.of(
-                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
-                        TryOutput.json("worker.nomad", result, PLAIN, Optional.empty())
-                                .toString(),
-                        Files.readString(record.folder().path().resolve("report.html"))))
-                .allSatisfy(text -> assertThat(text)
-                        .contains("not checked", "use --check", "a question", "its work", "two copies"));
+        return Files.readString(record.folder().path().resolve("report.html"));
     }
 
     /** An inconclusive result is one that was not checked. */

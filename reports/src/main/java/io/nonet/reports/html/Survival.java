@@ -6,15 +6,19 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
+import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.TrialSummary;
 import io.nonet.reports.model.Words;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -130,7 +134,8 @@ public final class Survival {
                                 .filter(finding -> worst.cameBackUnchecked()
                                         || !finding.id().equals(Finding.NOT_CHECKED))
                                 .toList(),
-                        all(jobs, Details::singles))));
+                        all(jobs, Details::singles),
+                        conditions(worst))));
     }
 
     /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */
@@ -196,14 +201,67 @@ public final class Survival {
                                 : NONE);
     }
 
+    public static Optional<JobTried.Conditions> conditions(JobTried tried) {
+        return tried.details().flatMap(Details::conditions);
+    }
+
+    /** Such as {@code some (crash)}; a dash if no request was sent, and in runs of earlier releases. */
+    public static String mayFail(JobTried tried) {
+        return conditions(tried)
+                .filter(any -> tried.requests().isPresent())
+                .map(JobTried.Conditions::mayFail)
+                .orElse(NONE);
+    }
+
+    /** Why failed requests count in one row and not in another; empty if none failed. */
+    public static Optional<String> rule(List<JobTried> tried) {
+        return Optional.of(
+                        "Requests to an instance that crashes may fail, if the service answers again within 5 s or --max-outage. In a drain or an update nothing crashes, so a job can serve them all.")
+                .filter(any ->
+                        tried.stream().anyMatch(one -> one.failedRequests().orElse(0) > 0));
+    }
+
+    /** Each shape of cluster with the disturbances that ran on it. Those of one round have {@code +} between them. */
+    public static List<String> clusters(List<JobTried> tried) {
+        Map<String, Set<String>> rounds = new LinkedHashMap<>();
+        tried.forEach(one -> conditions(one)
+                .ifPresent(conditions -> rounds.computeIfAbsent(conditions.cluster(), any -> new LinkedHashSet<>())
+                        .add(Stream.concat(Stream.of(one.disturbance()), conditions.togetherWith().stream())
+                                .sorted()
+                                .collect(Collectors.joining(
+                                        " + ", "", conditions.togetherWith().isEmpty() ? "" : " at once")))));
+        return rounds.entrySet().stream()
+                .map(shape -> shape.getKey() + ": " + String.join(", ", shape.getValue()))
+                .toList();
+    }
+
+    /** The way to the page with a result's timeline and logs; empty if that is the page of this run. */
+    public static Optional<String> pageOf(JobTried tried, RunReport run) {
+        return conditions(tried)
+                .flatMap(JobTried.Conditions::run)
+                .filter(id -> !id.equals(run.started().runId()) && id.matches("\\w[\\w.-]*"))
+                .map(id -> "../" + id + "/report.html#timeline");
+    }
+
+    /** The failures of a run that its table does not tell already. */
+    public static List<RunReport.Failure> otherFailures(RunReport run) {
+        return run.failures().stream()
+                .filter(failure -> !TrialSummary.repeats(run.tried(), failure.why()))
+                .toList();
+    }
+
+    /** When a job's failure was recorded, on the run's timeline; empty if it survived. */
+    public static Optional<Long> failedAt(JobTried tried, RunReport run) {
+        return run.failures().stream()
+                .filter(failure ->
+                        tried.verdict() == Verdict.FAILED && failure.what().endsWith(": " + tried.disturbance()))
+                .map(RunReport.Failure::nanos)
+                .findFirst();
+    }
+
     /** Such as {@code 1.3 s}; a dash if it is not known. */
     public static String seconds(Optional<Duration> time) {
         return time.map(known -> Words.seconds(known.toNanos())).orElse(NONE);
-    }
-
-    /** What the job left behind; a dash if nothing. */
-    public static String leftOver(JobTried tried) {
-        return tried.leftOver().isEmpty() ? NONE : String.join("; ", tried.leftOver());
     }
 
     /** The advice from all trials, each once; that from failed trials comes first. */

@@ -66,6 +66,19 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
         return new Narrative(run.title(), run.passed(), outcome, story, reason(run, outcome));
     }
 
+    /** For a page with the table of a trial, which tells the story: the result in one sentence, and only what the table lacks. */
+    public static Narrative ofPage(RunReport run) {
+        if (run.tried().isEmpty() || run.ending().verdict().isEmpty()) {
+            return of(run);
+        }
+        List<String> warnings = new ArrayList<>();
+        warnings(run, warnings);
+        String rest = run.passed()
+                ? reason(run, run.ending().reason())
+                : TrialSummary.untold(run.tried(), run.ending().reason()).collect(Collectors.joining("\n"));
+        return new Narrative(run.title(), run.passed(), sentence(TrialSummary.of(run.tried())), warnings, rest);
+    }
+
     /** The reason of a run that passed, which may say what it did not prove; empty for other runs. */
     public String caveat() {
         return passed ? reason : "";
@@ -232,14 +245,8 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
             return jobs + " came back after " + Words.amount(disturbances.size(), "disturbances")
                     + (several ? ", but were" : ", but was") + " not checked.";
         }
-        long survived = disturbances.stream().filter(Narrative::survived).count();
+        long survived = disturbances.stream().filter(TrialSummary::isSurvived).count();
         return jobs + " survived " + survived + " of " + disturbances.size() + " disturbances.";
-    }
-
-    /** Whether a job survived a disturbance, and all others at least came back. */
-    private static boolean survived(List<JobTried> jobs) {
-        return jobs.stream().anyMatch(job -> job.verdict() == Verdict.PASSED)
-                && jobs.stream().allMatch(job -> job.verdict() == Verdict.PASSED || job.cameBackUnchecked());
     }
 
     private static boolean hasSeveralJobs(RunReport run) {

@@ -61,7 +61,8 @@ class RunPageTest {
                 .at(3, tried("lost-client", Verdict.VACUOUS, List.of())));
         assertThat(page)
                 .contains("Does the job survive?", "<td class=\"n\">4 of 90</td>", "<strong>no</strong>")
-                .contains("<strong>not shown</strong>", "the job did not survive: drained-client")
+                .contains("<strong>not shown</strong>", "class=\"failure\"")
+                .doesNotContain("id=\"failures\"")
                 .containsOnlyOnce("shutdown_delay = \"5s\"");
     }
 

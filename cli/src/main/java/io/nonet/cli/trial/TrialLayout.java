@@ -1,0 +1,64 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.StepPrinter;
+import io.nonet.cli.test.JobCluster;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.docker.internal.EngineCapacity;
+import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.Shapes;
+import io.nonet.trial.internal.run.Shares;
+import io.nonet.trial.internal.run.TrialOptions;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * The clusters of a trial.
+ *
+ * @param shares the disturbances of each
+ * @param shape the cluster for some disturbances
+ * @param running the existing cluster to run on; empty to launch new ones
+ */
+record TrialLayout(
+        List<List<Disturbance>> shares, Function<List<Disturbance>, Topology> shape, Optional<String> running) {
+    /** One disturbance after another on the whole cluster. */
+    static TrialLayout single(TrialOptions trial, Topology topology, Optional<String> running) {
+        return new TrialLayout(List.of(trial.selection.all()), any -> topology, running);
+    }
+
+    /**
+     * Disturbances side by side. Tells the trial which of them share a round. A user's check may know nodes and disturbances by their names, so
+     * with one the clusters stay whole, and no round is shared.
+     *
+     * @param wanted the number of clusters; empty for as many as the host bears
+     * @param mayShrink whether Nonet has chosen the nodes
+     */
+    static TrialLayout sideBySide(
+            CliContext context, TrialOptions trial, Topology topology, Optional<Integer> wanted, boolean mayShrink) {
+        List<JobSpec> jobs =
+                trial.read.orElseThrow().stream().map(AdaptedJob::spec).toList();
+        Shares shares = new Shares(trial.selection, topology, jobs, trial.check.isEmpty());
+        trial.together = shares.together();
+        int clusters = wanted.orElseGet(() -> shares.among(2).size() == 1 ? 1 : borne(context, trial, shares, jobs));
+        return new TrialLayout(
+                shares.among(clusters),
+                share -> mayShrink && trial.check.isEmpty() ? Shapes.smallest(topology, jobs, share) : topology,
+                Optional.empty());
+    }
+
+    private static int borne(CliContext context, TrialOptions trial, Shares shares, List<JobSpec> jobs) {
+        Timeline pulls = Timeline.start(context.clock());
+        pulls.addListener(
+                new StepPrinter(line -> context.terminal().say(JobCluster.withoutSecrets(trial.files, line)), true));
+        OptionalLong bytes = TaskImages.pullAndMeasure(
+                jobs.stream().map(JobModel::of).filter(job -> !job.isBatch()).toList(), pulls);
+        return bytes.isPresent() ? shares.clustersFor(EngineCapacity.read(), bytes.getAsLong()) : 1;
+    }
+}

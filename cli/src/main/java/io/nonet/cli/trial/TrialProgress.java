@@ -1,0 +1,196 @@
+package io.nonet.cli.trial;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.cli.command.StepPrinter;
+import io.nonet.cli.command.Terminal;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.ObservationListener;
+import io.nonet.observe.TimedObservation;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.VisibleText;
+import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.Disturbance;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Shows how far each disturbance is. A live terminal has a line for each, with what it waits for and then its result. Others get a line when
+ * one begins and when it ends, and a sign of life. Thread-safe.
+ */
+final class TrialProgress {
+    /** In place of the disturbances, if there are none. */
+    private static final String START = "start";
+
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+    private static final String GREEN = "\u001b[32m";
+    private static final String RED = "\u001b[31m";
+    private static final String DIM = "\u001b[2m";
+    private static final String PLAIN = "\u001b[0m";
+
+    private final Terminal terminal;
+    private final Clock clock;
+    private final Instant began;
+    private final Map<String, Row> rows = new LinkedHashMap<>();
+    private Instant lastSaid;
+    private boolean hasEnded;
+
+    /** @param lane the cluster that works on it now; empty before and after */
+    private record Row(String text, String colour, Optional<Lane> lane) {}
+
+    TrialProgress(Terminal terminal, Clock clock, List<Disturbance> disturbances, boolean isShown) {
+        this.hasEnded = !isShown;
+        this.terminal = terminal;
+        this.clock = clock;
+        this.began = clock.instant();
+        this.lastSaid = began;
+        disturbances.forEach(one -> rows.put(one.label(), queued()));
+    }
+
+    private static Row queued() {
+        return new Row("queued", DIM, Optional.empty());
+    }
+
+    /** That of a cluster. Its launch and the start of the jobs show in the line of its first disturbance. */
+    synchronized Lane lane(List<Disturbance> share) {
+        Lane lane = new Lane();
+        lane.workOn(List.of(share.stream().map(Disturbance::label).findFirst().orElse(START)));
+        return lane;
+    }
+
+    /** Follows the steps of one cluster. */
+    final class Lane implements ObservationListener {
+        private final Deque<String> steps = new ArrayDeque<>();
+        private String doing = "launch a cluster";
+
+        @Override
+        public void seen(TimedObservation<?> seen) {
+            synchronized (TrialProgress.this) {
+                if (seen.observation() instanceof Step step && !step.isWarning()) {
+                    if (step.stage() == StepStage.STARTED) {
+                        steps.push(step.description());
+                    } else {
+                        steps.remove(step.description());
+                    }
+                    doing = requireNonNullElse(steps.peek(), doing);
+                }
+                StepPrinter.signOfLife(seen.observation()).ifPresent(words -> {
+                    String step = requireNonNullElse(steps.peek(), "");
+                    doing = words.startsWith(step) ? words : step + ": " + words;
+                });
+            }
+        }
+
+        void begins(List<Disturbance> round) {
+            List<String> labels = round.stream().map(Disturbance::label).toList();
+            synchronized (TrialProgress.this) {
+                workOn(labels);
+                say(String.join(", ", labels) + ": started" + (round.size() > 1 ? " together" : ""));
+            }
+        }
+
+        void ends() {
+            synchronized (TrialProgress.this) {
+                workOn(List.of());
+            }
+        }
+
+        private void workOn(List<String> labels) {
+            rows.replaceAll((label, row) -> row.lane().equals(Optional.of(this)) ? queued() : row);
+            labels.forEach(label -> rows.put(label, new Row("", "", Optional.of(this))));
+        }
+    }
+
+    /** @param results one for each job */
+    void tried(Disturbance disturbance, List<JobTried> results) {
+        JobTried all = Survival.together(results);
+        set(
+                disturbance,
+                Survival.result(all),
+                Survival.survived(all) ? GREEN : all.verdict() == Verdict.FAILED ? RED : "");
+    }
+
+    void passesOver(Disturbance disturbance, String why) {
+        set(disturbance, why, DIM);
+    }
+
+    private synchronized void set(Disturbance disturbance, String text, String colour) {
+        rows.put(disturbance.label(), new Row(text, colour, Optional.empty()));
+        say(disturbance.label() + ": " + text);
+    }
+
+    /** Call it several times a second. */
+    synchronized void tick() {
+        if (terminal.live() && !hasEnded) {
+            terminal.show(board(Terminal.columns(), Terminal.rows()));
+        } else if (Duration.between(lastSaid, clock.instant()).compareTo(LONGEST_SILENCE) >= 0) {
+            Map<String, List<String>> byStep = new LinkedHashMap<>();
+            rows.forEach((label, row) -> row.lane()
+                    .ifPresent(lane -> byStep.computeIfAbsent(lane.doing, any -> new ArrayList<>())
+                            .add(label)));
+            byStep.forEach((step, labels) -> say(String.join(", ", labels) + ": " + step + " ..."));
+            if (byStep.isEmpty()) {
+                say("still working ...");
+            }
+        }
+    }
+
+    /** A line for each disturbance, and the time. A low window gets those that run, and as many others as fit. */
+    synchronized List<String> board(int columns, int height) {
+        int width = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
+        Set<String> shown = rows.entrySet().stream()
+                .sorted(Comparator.comparing((Map.Entry<String, Row> one) ->
+                                one.getValue().lane().isEmpty())
+                        .thenComparing(one -> one.getValue().colour().equals(DIM)))
+                .limit(Math.max(1, height - 2))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        List<String> lines = new ArrayList<>();
+        rows.forEach((label, row) -> {
+            if (shown.contains(label)) {
+                String text =
+                        row.lane().map(lane -> lane.doing).orElse(row.text()).replace('\n', ' ');
+                String line = label + " ".repeat(width - label.length() + 2) + VisibleText.of(text);
+                String fitting = line.length() < columns ? line : line.substring(0, columns - 2) + "…";
+                lines.add(terminal.colours() ? row.colour() + fitting + PLAIN : fitting);
+            }
+        });
+        lines.add(seconds() + " s" + (shown.size() < rows.size() ? "; " + (rows.size() - shown.size()) + " more" : ""));
+        return lines;
+    }
+
+    /** Shows nothing more. The lines make room for the result, unless that goes elsewhere. Safe to repeat. */
+    synchronized void end() {
+        tick();
+        if (Terminal.printsToTerminal()) {
+            terminal.show(List.of());
+        }
+        terminal.keepShown();
+        hasEnded = true;
+    }
+
+    private void say(String text) {
+        if (!terminal.live() && !hasEnded) {
+            terminal.say(String.format(Locale.ROOT, "%4d s  %s", seconds(), text));
+            lastSaid = clock.instant();
+        }
+    }
+
+    private long seconds() {
+        return Duration.between(began, clock.instant()).toSeconds();
+    }
+}
