@@ -12,7 +12,7 @@ RUN useradd --system --no-create-home --shell /usr/sbin/nologin toxiproxy \
 COPY binaries/ /
 COPY rootfs/ /
 # The commands that the image's scripts, Nonet and the agents run, apart from those that every Debian has.
-RUN check-image tini runsvdir runsv sv svlogd chpst nft iptables ip tc curl ps pgrep pkill killall strace perl haproxy nginx dnsmasq \
+RUN check-image tini runsvdir runsv sv svlogd chpst nft iptables ip tc curl ps pgrep pkill killall strace perl haproxy nginx dnsmasq mkfs.ext4 \
     docker dockerd containerd containerd-shim-runc-v2 runc /opt/cni/bin/bridge /opt/cni/bin/firewall /opt/cni/bin/host-local \
     /opt/cni/bin/loopback /opt/cni/bin/portmap \
     && chpst -u toxiproxy toxiproxy-server --version

@@ -17,7 +17,7 @@ public record FullClientDisk(String node) implements AgentFault {
 
     /** Blocks that are only reserved take no room on the host. */
     private static final String FILL = """
-            mountpoint -q %1$s && sync -f %1$s && touch %2$s || exit 1
+            mountpoint %1$s >&2 && sync -f %1$s && touch %2$s || exit 1
             for size in 1G 32M 1M 32K 4K; do
                 while fallocate --offset $(stat -c %%s %2$s) --length $size %2$s 2>/dev/null; do :; done
             done

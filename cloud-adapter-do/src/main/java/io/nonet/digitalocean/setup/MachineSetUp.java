@@ -43,7 +43,7 @@ public record MachineSetUp(Programs programs) {
 
     /** More packages, only for machines that run tasks. */
     static final List<String> ENGINE_PACKAGES =
-            List.of("iptables", "docker.io", "containernetworking-plugins", "dnsmasq-base");
+            List.of("iptables", "docker.io", "containernetworking-plugins", "dnsmasq-base", "e2fsprogs");
 
     /** A new droplet may install upgrades for some minutes. */
     private static final Duration FIRST_BOOT_LIMIT = Duration.ofMinutes(10);
