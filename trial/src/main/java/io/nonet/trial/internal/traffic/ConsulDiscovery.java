@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
 import io.nonet.client.ClientException;
+import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
@@ -30,7 +31,8 @@ final class ConsulDiscovery implements Discovery {
      * <ul>
      *   <li>On a busy host Consul may report a working node as failed. So a node's own check counts only if it is disturbed.
      *   <li>An agent whose node has just returned may fail to tell the servers that an instance is gone, and tries again only after 15 to
-     *       30 s ({@code retryFailIntv} in {@code agent/ae/ae.go} of Consul 1.14.3). So there the agent must still have the instance.
+     *       30 s ({@code retryFailIntv} in {@code agent/ae/ae.go} of Consul 1.14.3). Until then they have the checks of before the loss. So there
+     *       the instance must pass at its agent, too.
      * </ul>
      */
     static Predicate<ServiceInstance> health(Cluster cluster, Predicate<String> isDisturbed) {
@@ -47,17 +49,21 @@ final class ConsulDiscovery implements Discovery {
                     .anyMatch(check -> !check.isPassing() && check.serviceId().isEmpty())) {
                 wereAway.add(node);
             }
-            return instance.isPassing() && (!wereAway.contains(node) || isAtItsAgent(cluster, instance));
+            return instance.isPassing() && (!wereAway.contains(node) || passesAtItsAgent(cluster, instance));
         };
     }
 
-    private static boolean isAtItsAgent(Cluster cluster, ServiceInstance instance) {
+    private static boolean passesAtItsAgent(Cluster cluster, ServiceInstance instance) {
         try {
-            return cluster.consul(cluster.topology().node(instance.node().name()))
+            var own = cluster.consul(cluster.topology().node(instance.node().name()))
                     .withCallTimeout(AGENT_TIMEOUT)
-                    .services()
-                    .ids()
-                    .contains(instance.service().id());
+                    .services();
+            String id = instance.service().id();
+            // Checks first: they are removed with their service.
+            return own.checks().values().stream()
+                            .filter(check -> check.serviceId().equals(id))
+                            .allMatch(HealthCheck::isPassing)
+                    && own.ids().contains(id);
         } catch (ClientException | MachineException e) {
             // The next answer of the servers asks again, within a second.
             return false;

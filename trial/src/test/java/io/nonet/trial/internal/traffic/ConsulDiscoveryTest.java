@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConsulDiscoveryTest {
     private static final String SERVICES = "/v1/agent/services";
+    private static final String CHECKS = "/v1/agent/checks";
+    private static final String CHECK = """
+            {"c": {"Node": "nomad-client-0", "CheckID": "c", "Name": "c", "Status": "%s", "Output": "", "ServiceID": "web-1", "ServiceName": "web"}}""";
 
     @TempDir
     private Path folder;
@@ -33,14 +36,19 @@ class ConsulDiscoveryTest {
     }
 
     @Test
-    void anInstanceOnANodeThatHasReturnedCountsOnlyWhileItsAgentHasIt() {
+    void anInstanceOnANodeThatHasReturnedCountsOnlyWhileItPassesAtItsAgent() {
         try (TestingCluster agents = new TestingCluster(folder)) {
             Predicate<ServiceInstance> health = ConsulDiscovery.health(agents.cluster(), node -> true);
             assertThat(health).accepts(instance(PASSING, PASSING)).rejects(instance(CRITICAL, PASSING));
 
+            agents.answers(CHECKS, CHECK.formatted("passing"));
             agents.answers(SERVICES, "{\"web-1\": {}}");
             Polling.await("the agent's answer", Polling.SOON).until(() -> health.test(instance(PASSING, PASSING)));
 
+            agents.answers(CHECKS, CHECK.formatted("critical"));
+            assertThat(health).rejects(instance(PASSING, PASSING));
+
+            agents.answers(CHECKS, "{}");
             agents.answers(SERVICES, "{}");
             assertThat(health).rejects(instance(PASSING, PASSING));
         }
