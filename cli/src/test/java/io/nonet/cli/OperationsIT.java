@@ -125,6 +125,23 @@ class OperationsIT {
     }
 
     @Test
+    void aClientIsAddedBesideADeadServerAndNotBesideAFrozenOne() throws Exception {
+        Files.writeString(folder.resolve("four.yaml"), "layout: three\nnomad-clients: 1\ndrivers: [raw_exec]\n");
+        ok("up --config four.yaml");
+        ok("pause node-1 nomad");
+
+        for (String operation :
+                List.of("node add nomad-client", "node wipe nomad-client-0", "restart nomad-client-0 nomad")) {
+            assertThat(nonet(ExitCode.UNUSABLE, operation)).contains("node-1", "f1");
+        }
+
+        ok("heal --wait");
+        ok("kill node-1 nomad");
+        ok("node add nomad-client");
+        ok("heal --wait");
+    }
+
+    @Test
     void aSnapshotOfAnotherClusterStartsNoJob() throws Exception {
         up(" --acl");
         on("nomad-server-0", """

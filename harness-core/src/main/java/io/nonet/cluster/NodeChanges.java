@@ -109,7 +109,7 @@ public final class NodeChanges {
         provisioner().check(after, node);
         List<MachineFile> own = userFiles(like);
         Topology grown = after;
-        operations.run(adding(node, like), () -> {}, () -> {
+        operations.run(adding(node, like), () -> operations.requireStartable(Agent.NOMAD, List.of(node)), () -> {
             rewiring.apply(grown, addresses, node);
             create(node, addresses, rewiring, own);
         });
@@ -205,7 +205,7 @@ public final class NodeChanges {
         Absence absence = data == Data.KEPT && address == Address.SAME ? Absence.RESTART : Absence.LEAVE;
         operations.run(
                 UnfinishedOperation.of("node replace", List.of(node.name()), arguments),
-                () -> operations.requireQuorumWithout(List.of(node), absence),
+                () -> requireReturn(List.of(node), absence),
                 () -> {
                     depart(node, address, data);
                     if (address == Address.NEW) {
@@ -217,6 +217,12 @@ public final class NodeChanges {
                         startWithOldDisk(node, addresses, rewiring);
                     }
                 });
+    }
+
+    /** Checks that the cluster can do without these nodes, and that they can start again. */
+    private void requireReturn(List<NodeSpec> nodes, Absence absence) {
+        operations.requireQuorumWithout(nodes, absence);
+        operations.requireStartable(Agent.NOMAD, nodes);
     }
 
     private void startWithOldDisk(NodeSpec node, Addresses addresses, Rewiring rewiring) {
@@ -241,7 +247,7 @@ public final class NodeChanges {
         List<String> names = nodes.stream().map(NodeSpec::name).toList();
         operations.run(
                 UnfinishedOperation.of("node wipe", names, names).harmless(emptied.isEmpty()),
-                () -> operations.requireQuorumWithout(nodes, Absence.WIPE),
+                () -> requireReturn(nodes, Absence.WIPE),
                 () -> wipe(nodes, machines, emptied));
     }
 
@@ -319,6 +325,10 @@ public final class NodeChanges {
         }
         List<MachineFile> files = new ArrayList<>(rewiring.files(node, addresses));
         files.addAll(own);
+        if (!cluster.directory().activeFaults().isEmpty()) {
+            // Else a client waits for all servers at its first start, also for one that is down.
+            files.add(new MachineFile("/var/lib/nonet-booted", "", NodeFiles.PUBLIC));
+        }
         procedure.step(
                 "start a new machine for " + node.name() + " at " + addresses.of(node),
                 () -> cluster.recordMachine(

@@ -149,6 +149,7 @@ public final class Operations {
                 if (!services.contains(Service.CONSUL)) {
                     faultThatBlocks(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
                 }
+                requireStartable(system.agent(), List.of(node));
                 requireQuorum(system, List.of(List.of(node)), Absence.RESTART);
                 if (system.servers().contains(node) && isLed(system)) {
                     led.add(system);
@@ -164,7 +165,28 @@ public final class Operations {
         for (NodeSpec node : nodes) {
             faultAgainstRestart(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
         }
+        requireStartable(system.agent(), nodes);
         requireQuorum(system, nodes.stream().map(List::of).toList(), Absence.RESTART);
+    }
+
+    /**
+     * Checks that no other node keeps these agents from starting. A Nomad client that is no server pings all servers first, without a time
+     * limit ({@code setServersImpl} in {@code client/client.go} of Nomad 1.6.3).
+     */
+    void requireStartable(Agent agent, List<NodeSpec> nodes) {
+        if (agent != Agent.NOMAD
+                || nodes.stream().noneMatch(node -> node.is(Role.NOMAD_CLIENT) && !node.is(Role.NOMAD_SERVER))) {
+            return;
+        }
+        cluster.directory().readFaults().stream()
+                .filter(fault -> fault.freezes()
+                        && cluster.topology().nomadServers().stream()
+                                .anyMatch(server -> !nodes.contains(server) && fault.breaks(server, Service.NOMAD)))
+                .findFirst()
+                .ifPresent(fault -> refuse(
+                        "A Nomad client does not start while a server is frozen, as " + fault.node() + " is by fault "
+                                + fault.id() + ".",
+                        "Heal it first: nonet heal " + fault.id() + " --name " + cluster.name() + "."));
     }
 
     /** A fault that the restart of an agent would end, or that keeps the agent from starting. */
