@@ -1,6 +1,7 @@
 package io.nonet.cli.trial;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.RunFolder;
@@ -15,12 +16,15 @@ import java.util.Optional;
 /** One cluster of {@code nonet try}, with its run and its lines on the screen. */
 final class RecordedCluster implements TrialCluster {
     private final ClusterRun run;
+    private final boolean isNew;
     private final List<Disturbance> share;
     private final TrialProgress progress;
     private final TrialProgress.Lane lane;
     private volatile Optional<Ending> verdict = Optional.empty();
 
-    RecordedCluster(ClusterRun run, List<Disturbance> share, TrialProgress progress) {
+    /** @param isNew whether it is launched for the trial */
+    RecordedCluster(ClusterRun run, boolean isNew, List<Disturbance> share, TrialProgress progress) {
+        this.isNew = isNew;
         this.run = run;
         this.share = share;
         this.progress = progress;
@@ -38,8 +42,9 @@ final class RecordedCluster implements TrialCluster {
     }
 
     @Override
-    public Cluster start() {
-        return run.borrow();
+    public synchronized Cluster start() {
+        // An error on another cluster interrupts this thread, which could then not take back half a launch.
+        return isNew ? Parallel.map(List.of(run), ClusterRun::borrow).get(0) : run.borrow();
     }
 
     @Override
@@ -79,7 +84,7 @@ final class RecordedCluster implements TrialCluster {
     }
 
     /** Ends the run, too, and resets a cluster that was not launched for it. */
-    void close(Ending ending) {
+    synchronized void close(Ending ending) {
         try (run) {
             try {
                 if (hasPassed()) {

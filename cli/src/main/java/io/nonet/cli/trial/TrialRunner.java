@@ -152,7 +152,7 @@ final class TrialRunner {
                 trial.seed,
                 command);
         run.timeline().addListener(layout.shares().size() == 1 ? steps : steps.labelled("[" + number + "] "));
-        RecordedCluster cluster = new RecordedCluster(run, share, progress);
+        RecordedCluster cluster = new RecordedCluster(run, layout.running().isEmpty(), share, progress);
         clusters.add(cluster);
         clusters.get(0).folder().makeLatest();
         return cluster;
