@@ -38,7 +38,11 @@ public final class ClientDisk implements Component {
                     device=$(losetup --find | cut -d ' ' -f 1)
                     [ -e $device ] || mknod $device b $(tr : ' ' </sys/block/${device#/dev/}/dev)
                     mkdir -p %1$s
-                    mount -o loop,noinit_itable $disk %1$s
+                    # mount would take another machine's loop device if that has a file of the same name.
+                    own=$(mktemp --dry-run $disk.link-XXXXXXXXXX)
+                    ln $disk $own
+                    mount -o loop,noinit_itable $own %1$s
+                    rm $disk.link-*
                 fi
                 exec sleep infinity
                 """.formatted(FOLDER));
