@@ -153,7 +153,7 @@ final class DataAdvice {
                 "hostname",
                 "Task " + task
                         + " names its data after its host, and each new container has another name. Give it a fixed one.",
-                joinsGroup ? block("group \"" + group.name() + "\"", block("network", line)) : inConfig(task, line)));
+                joinsGroup ? inGroup(block("network", line)) : inConfig(task, line)));
     }
 
     private void ephemeralDisk() {
@@ -183,8 +183,12 @@ final class DataAdvice {
                                 + " to its client with a constraint, or use shared storage."));
     }
 
-    private static String inConfig(String task, String line) {
-        return block("task \"" + task + "\"", block("config", line));
+    private String inConfig(String task, String line) {
+        return inGroup(block("task \"" + task + "\"", block("config", line)));
+    }
+
+    private String inGroup(String body) {
+        return block("group \"" + group.name() + "\"", body);
     }
 
     private static String block(String head, String body) {
