@@ -70,6 +70,7 @@
         <error-prone.version>2.42.0</error-prone.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jackson.version>2.22.4</jackson.version>
+        <java-diff-utils.version>4.16</java-diff-utils.version>
         <jedis.version>7.5.3</jedis.version>
         <json-schema-validator.version>2.0.8</json-schema-validator.version>
         <jspecify.version>1.0.0</jspecify.version>
@@ -321,6 +322,11 @@
                 <groupId>org.seleniumhq.selenium</groupId>
                 <artifactId>selenium-remote-driver</artifactId>
                 <version>${selenium.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.github.java-diff-utils</groupId>
+                <artifactId>java-diff-utils</artifactId>
+                <version>${java-diff-utils.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.re2j</groupId>

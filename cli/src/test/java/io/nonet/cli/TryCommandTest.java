@@ -64,6 +64,19 @@ class TryCommandTest {
         assertThat(run("web.nomad", "--parallel", "2", "--cluster", "mine")).isEqualTo(ExitCode.USAGE);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "web.nomad --write, --write: expected with --fix",
+        "web.nomad --fix --dry-run, --fix: expected without --dry-run",
+        "web.nomad --fix --against none, --fix: expected with a disturbance",
+        "web.nomad --fix --save-topology t.yaml, --fix: expected without --save-topology",
+        "- --fix --write, --write: expected a job file"
+    })
+    void refusesWhatDoesNotGoWithFix(String arguments, String error) {
+        assertThat(run(arguments.split(" ", -1))).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains(error);
+    }
+
     @Test
     void namesAMissingFile() {
         assertThat(run("none.nomad")).isEqualTo(ExitCode.USAGE);

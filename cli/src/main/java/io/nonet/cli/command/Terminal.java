@@ -118,6 +118,15 @@ public final class Terminal {
         out.println(line);
     }
 
+    /** Prints whole lines for another program, byte for byte. On a terminal their control characters are escaped. */
+    public void printExactly(byte[] lines) {
+        if (printsToTerminal()) {
+            new String(lines, UTF_8).lines().forEach(line -> printRaw(VisibleText.ofLines(line)));
+        } else {
+            out.writeBytes(lines);
+        }
+    }
+
     /** Whether some output could not be written to standard output. */
     public boolean outputLost() {
         return out.checkError();

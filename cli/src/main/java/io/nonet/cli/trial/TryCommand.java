@@ -21,6 +21,7 @@ import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Selection;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./nonet try web.nomad",
             "  ./nonet try web.nomad api.nomad --against drained-client,rolling-update",
+            "  ./nonet try web.nomad --fix | git apply",
             "  ./nonet try --dry-run jobs/",
             "  nomad job inspect web | ./nonet try - --stand-ins",
             "  ./nonet try web.nomad --layout three --plain-api",
@@ -161,6 +163,9 @@ public final class TryCommand extends CliCommand {
     private boolean dryRun;
 
     @Mixin
+    private final FixOptions fix = new FixOptions();
+
+    @Mixin
     private final JobCluster jobCluster = new JobCluster();
 
     @Mixin
@@ -173,6 +178,7 @@ public final class TryCommand extends CliCommand {
     protected void arrangeHelp(CommandLine line) {
         new HelpGroups()
                 .add("For a first run", "--against --stand-ins --var --var-file --max-outage --dry-run --help")
+                .add("Mending the files", "--fix --write")
                 .add(
                         "What clients ask, and what counts",
                         "--request --request-timeout --service --check --through --cache --no-writes")
@@ -193,6 +199,7 @@ public final class TryCommand extends CliCommand {
     @Override
     public Integer call() {
         Selection selection = Selection.parse(against);
+        fix.requireUsable(selection, files);
         if (settings.hasStandIns()) {
             options.goOffline();
         }
@@ -202,10 +209,25 @@ public final class TryCommand extends CliCommand {
         long seed = settings.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT));
         // Reads all files, to find errors before a cluster is launched.
         List<Path> paths = JobPaths.expand(context.workingDirectory(), files);
-        TrialOptions trial = trial(paths, selection);
+        List<JobFile> jobs = paths.stream()
+                .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
+                .toList();
+        if (fix.isAsked()) {
+            return new FixRunner(
+                            context,
+                            jobs,
+                            fix.writes(),
+                            settings.cluster(),
+                            (copies, some) -> run(trial(paths, copies, some), seed))
+                    .run(selection, Optional.of(files.get(0).toString()).filter(any -> json));
+        }
+        return finish(run(trial(paths, jobs, selection), seed));
+    }
+
+    private TrialOutcome run(TrialOptions trial, long seed) {
         trial.seed = seed;
         Topology base = topology();
-        requireNodes(base, selection);
+        requireNodes(base, trial.selection);
         FittedCluster fitted;
         try {
             fitted = fit(base, trial);
@@ -213,7 +235,7 @@ public final class TryCommand extends CliCommand {
             TrialResult refused = new TrialResult(Verdict.INCONCLUSIVE, Story.reason(e), List.of(), List.of());
             TryOutput.Setting setting = new TryOutput.Setting(List.of(), trial.onlyStarts());
             tell(refused, setting, ExitCode.USAGE);
-            return finish(refused, setting, Optional.empty(), ExitCode.USAGE);
+            return new TrialOutcome(refused, setting, Optional.empty(), ExitCode.USAGE, Optional.empty());
         }
         Topology topology = fitted.topology();
         if (through == Balancer.TRAEFIK) {
@@ -228,7 +250,7 @@ public final class TryCommand extends CliCommand {
                 .map(index -> Optional.of(ended.folders().get(0).resolve("report.html"))
                         .filter(Files::exists)
                         .orElse(index));
-        return finish(ended.result(), setting, page, ended.exitCode());
+        return new TrialOutcome(ended.result(), setting, page, ended.exitCode(), trial.read);
     }
 
     private TrialLayout layout(TrialOptions trial, Topology topology) {
@@ -262,8 +284,11 @@ public final class TryCommand extends CliCommand {
         return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
     }
 
-    /** Prints what a person waits for. */
+    /** Prints what a person waits for. With {@code --fix} there are several trials, of which it tells itself. */
     private void tell(TrialResult result, TryOutput.Setting setting, int exitCode) {
+        if (fix.isAsked()) {
+            return;
+        }
         warn(result.warnings());
         if (exitCode == ExitCode.USAGE) {
             terminal.say("nonet: " + result.reason());
@@ -276,20 +301,18 @@ public final class TryCommand extends CliCommand {
     }
 
     /** Prints what needs the page, and returns the exit code. */
-    private int finish(TrialResult result, TryOutput.Setting setting, Optional<Path> page, int exitCode) {
+    private int finish(TrialOutcome trial) {
         if (json) {
-            terminal.print(TryOutput.json(files.get(0).toString(), result, setting, page)
+            terminal.print(TryOutput.json(files.get(0).toString(), trial.result(), trial.setting(), trial.page())
                     .toPrettyString());
-        } else if (exitCode != ExitCode.USAGE) {
-            page.ifPresent(path -> terminal.print("report: " + path));
+        } else if (trial.exitCode() != ExitCode.USAGE) {
+            trial.page().ifPresent(path -> terminal.print("report: " + path));
         }
-        return exitCode;
+        return trial.exitCode();
     }
 
-    private TrialOptions trial(List<Path> paths, Selection selection) {
-        TrialOptions trial = new TrialOptions(paths.stream()
-                .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
-                .toList());
+    private TrialOptions trial(List<Path> paths, List<JobFile> jobs, Selection selection) {
+        TrialOptions trial = new TrialOptions(jobs);
         trial.foundInFolder = paths.stream()
                 .filter(path ->
                         files.stream().map(context.workingDirectory()::resolve).noneMatch(path::equals))
@@ -384,6 +407,7 @@ public final class TryCommand extends CliCommand {
         Optional.ofNullable(through).ifPresent(balancer -> add.accept("--through", balancer.label()));
         Optional.ofNullable(hold).ifPresent(time -> add.accept("--hold", word(time)));
         Optional.ofNullable(parallel).ifPresent(number -> add.accept("--parallel", number));
+        words.addAll(fix.isAsked() ? List.of("--fix") : List.of());
         settings.cluster().ifPresent(name -> add.accept("--cluster", name));
         words.addAll(options.words(topology));
         return "./nonet try " + HumanText.commandLine(words);

@@ -158,7 +158,7 @@ final class TryOutput {
     }
 
     /** Wraps a text to the width of a table, and indents it by two spaces; the lines that continue it by four. */
-    private static List<String> wrap(String text) {
+    static List<String> wrap(String text) {
         List<String> lines = Table.wrap(text.strip().replaceAll("\\s+", " "), Terminal.textWidth() - 4);
         return IntStream.range(0, lines.size())
                 .mapToObj(i -> (i == 0 ? "  " : "    ") + lines.get(i))

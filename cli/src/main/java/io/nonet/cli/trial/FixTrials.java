@@ -1,0 +1,191 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.ExitCode;
+import io.nonet.jobs.internal.edit.NotEditableException;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.trial.internal.run.Selection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What is known of each version of the job files. Runs a trial for what is asked and not known yet. */
+final class FixTrials {
+    /** An inconclusive disturbance gets one more run. */
+    private static final int MOST_RUNS = 2;
+
+    private final Selection selection;
+    private final Function<List<Change>, List<JobFile>> copies;
+    private final BiFunction<List<Change>, Selection, TrialOutcome> trial;
+    private final Map<List<String>, Known> byTexts = new HashMap<>();
+
+    private static final class Known {
+        /** By disturbance and job. Of two conclusive results it has the worse. */
+        final Map<List<String>, JobTried> results = new LinkedHashMap<>();
+        /** The label of a disturbance, for each time that it was asked for. */
+        final List<String> asked = new ArrayList<>();
+
+        /** Why these files cannot be tried at all. */
+        Optional<String> defect = Optional.empty();
+        /** The last trial with all disturbances. */
+        Optional<TrialOutcome> whole = Optional.empty();
+    }
+
+    /**
+     * Begins with what the files did as they are.
+     *
+     * @param selection the user's
+     * @param copies the files with some changes; throws a {@link NotEditableException} if there are none such
+     */
+    FixTrials(
+            Selection selection,
+            TrialOutcome first,
+            Function<List<Change>, List<JobFile>> copies,
+            BiFunction<List<Change>, Selection, TrialOutcome> trial) {
+        this.selection = selection;
+        this.copies = copies;
+        this.trial = trial;
+        note(known(List.of()), selection, first);
+    }
+
+    /** @throws NotEditableException if these changes cannot be written */
+    List<String> texts(List<Change> changes) {
+        return copies.apply(changes).stream().map(JobFile::hcl).toList();
+    }
+
+    private Known known(List<Change> changes) {
+        try {
+            return byTexts.computeIfAbsent(texts(changes), any -> new Known());
+        } catch (NotEditableException e) {
+            Known unwritten = new Known();
+            unwritten.defect = Optional.of(String.valueOf(e.getMessage()));
+            return unwritten;
+        }
+    }
+
+    /** The results so far. */
+    List<JobTried> results(List<Change> changes) {
+        return List.copyOf(known(changes).results.values());
+    }
+
+    /** Why Nomad refuses the files with these changes, or why their jobs do not start; empty if neither was seen. */
+    Optional<String> defect(List<Change> changes) {
+        return known(changes).defect;
+    }
+
+    /** How the second changes fare in these disturbances, compared with the first. */
+    Improvement compare(List<Change> without, List<Change> with, Set<String> disturbances) {
+        complete(with, disturbances);
+        if (defect(with).isPresent()) {
+            return Improvement.WORSE;
+        }
+        complete(without, disturbances);
+        return compareKnown(without, with, disturbances);
+    }
+
+    /** The same without a trial. */
+    Improvement compareKnown(List<Change> without, List<Change> with, Set<String> disturbances) {
+        Known before = known(without);
+        Known after = known(with);
+        if (after.defect.isPresent() || before.defect.isPresent()) {
+            return after.defect.isPresent() ? Improvement.WORSE : Improvement.BETTER;
+        }
+        return Improvement.ofAll(disturbances.stream().map(label -> {
+            List<Improvement> ofJobs = after.results.entrySet().stream()
+                    .filter(result -> result.getValue().disturbance().equals(label))
+                    .map(result -> Optional.ofNullable(before.results.get(result.getKey()))
+                            .map(old -> Improvement.of(old, result.getValue()))
+                            .orElse(Improvement.UNKNOWN))
+                    .toList();
+            return ofJobs.isEmpty() ? Improvement.UNKNOWN : Improvement.ofAll(ofJobs.stream());
+        }));
+    }
+
+    private void complete(List<Change> changes, Set<String> disturbances) {
+        Known known = known(changes);
+        while (known.defect.isEmpty()) {
+            List<Disturbance> open = selection.all().stream()
+                    .filter(one -> disturbances.contains(one.label()) && isOpen(known, one.label()))
+                    .toList();
+            if (open.isEmpty()) {
+                return;
+            }
+            Selection some = new Selection(
+                    open, selection.named().stream().filter(open::contains).collect(Collectors.toSet()));
+            note(known, some, trial.apply(changes, some));
+        }
+    }
+
+    private static boolean isOpen(Known known, String label) {
+        List<JobTried> results = known.results.values().stream()
+                .filter(one -> one.disturbance().equals(label))
+                .toList();
+        return known.asked.stream().filter(label::equals).count() < MOST_RUNS
+                && (results.isEmpty()
+                        || (!results.stream().allMatch(Improvement::isConclusive)
+                                && results.stream().noneMatch(one -> one.verdict() == Verdict.FAILED)));
+    }
+
+    /** One trial of these changes with all disturbances. It is no pass if another trial of them has failed. */
+    TrialOutcome whole(List<Change> changes) {
+        Known known = known(changes);
+        if (known.whole.isEmpty()) {
+            note(known, selection, trial.apply(changes, selection));
+        }
+        TrialOutcome outcome = known.whole.orElseThrow();
+        String failed = known.results.values().stream()
+                .filter(one -> one.verdict() == Verdict.FAILED)
+                .map(JobTried::disturbance)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        TrialResult result = outcome.result();
+        if (failed.isEmpty() || !result.survived()) {
+            return outcome;
+        }
+        return new TrialOutcome(
+                new TrialResult(
+                        Verdict.INCONCLUSIVE,
+                        "The job survived this trial, but the same files failed in an earlier one: " + failed + ".",
+                        result.disturbances(),
+                        result.warnings(),
+                        result.substitutes()),
+                outcome.setting(),
+                outcome.page(),
+                ExitCode.INCONCLUSIVE,
+                outcome.jobs());
+    }
+
+    private void note(Known known, Selection asked, TrialOutcome outcome) {
+        TrialResult result = outcome.result();
+        asked.all().forEach(one -> known.asked.add(one.label()));
+        for (JobTried one : result.disturbances()) {
+            known.results.merge(
+                    List.of(one.disturbance(), Survival.job(one)),
+                    one,
+                    (old, now) -> Improvement.isConclusive(old)
+                                    && (!Improvement.isConclusive(now)
+                                            || Improvement.gravity(old) > Improvement.gravity(now))
+                            ? old
+                            : now);
+        }
+        boolean doesNotStart = result.verdict() == Verdict.FAILED
+                && result.disturbances().stream().noneMatch(one -> one.verdict() == Verdict.FAILED);
+        if (doesNotStart || outcome.exitCode() == ExitCode.USAGE) {
+            known.defect = Optional.of(result.reason());
+        }
+        if (asked.all().equals(selection.all())) {
+            known.whole = Optional.of(outcome);
+        }
+    }
+}

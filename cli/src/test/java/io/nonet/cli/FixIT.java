@@ -1,0 +1,77 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cli.command.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code nonet try --fix} on real clusters. */
+class FixIT {
+    private static final String SECRET = "only-in-the-file-7f3a";
+
+    /** A single instance that Nomad restarts only after 12 s. It reads a file from its own folder. */
+    private static final String JOB = """
+            job "cache" {
+              update { min_healthy_time = "1s" }
+              group "cache" {
+                network {
+                  port "db" {}
+                }
+                service {
+                  name = "cache"
+                  port = "db"
+                  check {
+                    type     = "tcp"
+                    interval = "1s"
+                    timeout  = "1s"
+                  }
+                }
+                task "cache" {
+                  driver = "raw_exec"
+                  # only-in-the-file-7f3a
+                  restart { delay = "12s" }
+                  config { command = trimspace(file("command.txt")) }
+                }
+              }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesTheChangeWithWhichTheJobSurvives() throws Exception {
+        Path file = Files.writeString(Files.createDirectory(folder.resolve("jobs")).resolve("cache.nomad"), JOB);
+        Files.writeString(file.resolveSibling("command.txt"), "/opt/cache\n");
+        TestingCommand command = TestingCommand.start(
+                folder,
+                "try jobs/cache.nomad --stand-ins --layout three --against killed-task --max-outage 10s --fix --write --json"
+                        .split(" ", -1));
+        try {
+            assertThat(command.process().waitFor(10, TimeUnit.MINUTES))
+                    .as("it has ended")
+                    .isTrue();
+        } finally {
+            command.end();
+        }
+
+        assertThat(command.exitCode()).as(command.said()).isEqualTo(ExitCode.OK);
+        assertThat(file).hasContent(JOB.replace("12s", "1s"));
+        JsonNode json = new ObjectMapper().readTree(command.output().toFile());
+        assertThat(json.at("/fix/before/result").asText()).isEqualTo("not survived");
+        assertThat(json.path("result").asText()).isEqualTo("survived");
+        assertThat(json.at("/fix/diff").asText()).startsWith("--- a/jobs/cache.nomad\n").contains(SECRET);
+        try (Stream<Path> saved = Files.walk(folder.resolve("runs"))) {
+            assertThat(saved.filter(one -> one.toString().matches(".*\\.(json|html|md|xml)")))
+                    .isNotEmpty()
+                    .allSatisfy(one -> assertThat(one).content().doesNotContain(SECRET));
+        }
+    }
+}
