@@ -28,6 +28,14 @@
             <artifactId>nonet-reports</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-jobs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.java-diff-utils</groupId>
+            <artifactId>java-diff-utils</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>

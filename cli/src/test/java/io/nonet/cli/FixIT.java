@@ -48,7 +48,8 @@ class FixIT {
 
     @Test
     void writesTheChangeWithWhichTheJobSurvives() throws Exception {
-        Path file = Files.writeString(Files.createDirectory(folder.resolve("jobs")).resolve("cache.nomad"), JOB);
+        Path file =
+                Files.writeString(Files.createDirectory(folder.resolve("jobs")).resolve("cache.nomad"), JOB);
         Files.writeString(file.resolveSibling("command.txt"), "/opt/cache\n");
         TestingCommand command = TestingCommand.start(
                 folder,
@@ -67,7 +68,9 @@ class FixIT {
         JsonNode json = new ObjectMapper().readTree(command.output().toFile());
         assertThat(json.at("/fix/before/result").asText()).isEqualTo("not survived");
         assertThat(json.path("result").asText()).isEqualTo("survived");
-        assertThat(json.at("/fix/diff").asText()).startsWith("--- a/jobs/cache.nomad\n").contains(SECRET);
+        assertThat(json.at("/fix/diff").asText())
+                .startsWith("--- a/jobs/cache.nomad\n")
+                .contains(SECRET);
         try (Stream<Path> saved = Files.walk(folder.resolve("runs"))) {
             assertThat(saved.filter(one -> one.toString().matches(".*\\.(json|html|md|xml)")))
                     .isNotEmpty()

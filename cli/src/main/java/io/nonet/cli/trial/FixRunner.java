@@ -76,8 +76,9 @@ final class FixRunner {
         FixResult found = FixResult.NOTHING;
         Map<OriginalFile, Texts> changed = Map.of();
         if (before.result().disturbances().stream().anyMatch(one -> one.verdict() == Verdict.FAILED)) {
-            List<JobSpec> jobs =
-                    before.jobs().orElseGet(this::parseOnCluster).stream().map(AdaptedJob::spec).toList();
+            List<JobSpec> jobs = before.jobs().orElseGet(this::parseOnCluster).stream()
+                    .map(AdaptedJob::spec)
+                    .toList();
             FixTrials trials = new FixTrials(
                     selection,
                     before,
@@ -128,8 +129,9 @@ final class FixRunner {
         JobTried.Details details = result.details().orElseThrow();
         return IntStream.range(0, jobs.size())
                 .boxed()
-                .max(Comparator.comparing((Integer i) -> likeness(copies.files.get(i).name(), details.file())
-                        + likeness(jobs.get(i).id(), details.job())))
+                .max(Comparator.comparing(
+                        (Integer i) -> likeness(copies.files.get(i).name(), details.file())
+                                + likeness(jobs.get(i).id(), details.job())))
                 .orElseThrow();
     }
 
@@ -153,7 +155,8 @@ final class FixRunner {
         Path here = realWorkingDirectory();
         GitDiff diff = new GitDiff(
                 here, changed.keySet().stream().map(OriginalFile::path).toList());
-        changed.forEach((file, texts) -> diff.add(file.path(), file.encode(texts.before()), file.encode(texts.after())));
+        changed.forEach(
+                (file, texts) -> diff.add(file.path(), file.encode(texts.before()), file.encode(texts.after())));
         Optional<String> error = writes ? write(changed) : Optional.empty();
         boolean isWritten = writes && error.isEmpty() && !changed.isEmpty();
         TrialOutcome now = isWritten ? output.last() : output.before();
@@ -176,7 +179,8 @@ final class FixRunner {
             terminal.printExactly(diff.bytes());
         }
         if (now.exitCode() != ExitCode.USAGE) {
-            terminal.say("\n" + output.conclusion(isWritten ? wrote(changed) : howToApply(diff, here, error.isEmpty())));
+            terminal.say(
+                    "\n" + output.conclusion(isWritten ? wrote(changed) : howToApply(diff, here, error.isEmpty())));
         }
         error.ifPresent(message -> terminal.say("nonet: " + message));
         return error.isPresent() ? ExitCode.USAGE : now.exitCode();

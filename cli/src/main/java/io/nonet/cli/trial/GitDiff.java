@@ -57,7 +57,10 @@ final class GitDiff {
         diff.append("--- " + header("a/" + name(file)) + "\n+++ " + header("b/" + name(file)) + "\n");
         for (String line : unified.subList(2, unified.size())) {
             diff.append(line)
-                    .append(line.startsWith("@") ? "\n" : line.endsWith("\n") ? "" : "\n\\ No newline at end of file\n");
+                    .append(
+                            line.startsWith("@")
+                                    ? "\n"
+                                    : line.endsWith("\n") ? "" : "\n\\ No newline at end of file\n");
         }
     }
 

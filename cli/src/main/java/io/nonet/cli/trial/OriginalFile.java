@@ -48,7 +48,8 @@ final class OriginalFile {
      * @throws NotEditableException if the job has none that Nonet can change
      */
     static OriginalFile of(JobFile job) {
-        Optional<Path> given = job.path().filter(path -> path.equals(Path.of(job.name()).toAbsolutePath()));
+        Optional<Path> given =
+                job.path().filter(path -> path.equals(Path.of(job.name()).toAbsolutePath()));
         if (given.isEmpty()) {
             throw new NotEditableException("The job comes from standard input. Change the file that it is made from.");
         }
@@ -121,7 +122,8 @@ final class OriginalFile {
             }
         } catch (IOException e) {
             throw new WrongFileException(
-                    "--write: cannot write " + job.name() + ": " + FileErrors.reason(e) + "; apply the diff yourself", e);
+                    "--write: cannot write " + job.name() + ": " + FileErrors.reason(e) + "; apply the diff yourself",
+                    e);
         }
     }
 

@@ -138,8 +138,8 @@ class FixRunnerTest {
 
     @Test
     void dropsAChangeThatBreaksWhatWorked() {
-        JsonNode fix = fix((text, disturbance) ->
-                text.contains("pin") == disturbance.equals(DRAIN) ? SURVIVES : fails("pin"));
+        JsonNode fix =
+                fix((text, disturbance) -> text.contains("pin") == disturbance.equals(DRAIN) ? SURVIVES : fails("pin"));
 
         assertThat(kept(fix)).isEmpty();
         assertThat(fix.at("/changes/0/reason").asText()).contains("did worse", KILL);
@@ -197,25 +197,29 @@ class FixRunnerTest {
 
     @Test
     void hasOneDiffForSeveralFiles() throws IOException {
-        Path other = Files.writeString(Files.createDirectory(folder.resolve("b")).resolve("api.nomad"), JOB);
+        Path other =
+                Files.writeString(Files.createDirectory(folder.resolve("b")).resolve("api.nomad"), JOB);
 
         run(false, false, drainNeeds(List.of("delay"), "delay"), JobFile.read(file), JobFile.read(other));
 
-        assertThat(terminal.printed()).containsSubsequence("+++ b/web.nomad", "+    delay", "+++ b/b/api.nomad", "+    delay");
+        assertThat(terminal.printed())
+                .containsSubsequence("+++ b/web.nomad", "+    delay", "+++ b/b/api.nomad", "+    delay");
     }
 
     @ParameterizedTest
     @CsvSource({"UTF-8, true", "windows-1252, false"})
     void writesThroughALinkAndKeepsModeAndEncoding(Charset charset, boolean hasMark) throws IOException {
         String text = (hasMark ? "\uFEFF" : "") + "# caf\u00e9\n" + JOB;
-        Files.setPosixFilePermissions(Files.writeString(file, text, charset), PosixFilePermissions.fromString("rw-r-----"));
+        Files.setPosixFilePermissions(
+                Files.writeString(file, text, charset), PosixFilePermissions.fromString("rw-r-----"));
         Path link = Files.createSymbolicLink(folder.resolve("link.nomad"), file);
 
         assertThat(run(true, false, drainNeeds(List.of("delay"), "delay"), JobFile.read(link)))
                 .isEqualTo(ExitCode.OK);
 
         assertThat(link).isSymbolicLink();
-        assertThat(file).hasBinaryContent(text.replace("= 1\n", "= 1\n    delay = 1\n").getBytes(charset));
+        assertThat(file)
+                .hasBinaryContent(text.replace("= 1\n", "= 1\n    delay = 1\n").getBytes(charset));
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("web.nomad", "link.nomad");
     }
@@ -261,8 +265,11 @@ class FixRunnerTest {
         CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
             throw new EnvironmentUnusableException("No engine.", "Start one.");
         });
-        return new FixRunner(context, List.of(files), writes, Optional.empty(), (copies, some) -> trial(world, copies, some))
-                .run(Selection.parse(KILL + "," + DRAIN), Optional.of("web.nomad").filter(any -> json));
+        return new FixRunner(
+                        context, List.of(files), writes, Optional.empty(), (copies, some) -> trial(world, copies, some))
+                .run(
+                        Selection.parse(KILL + "," + DRAIN),
+                        Optional.of("web.nomad").filter(any -> json));
     }
 
     private TrialOutcome trial(World world, List<JobFile> files, Selection some) {
@@ -313,7 +320,9 @@ class FixRunnerTest {
                         job.name(),
                         List.of(),
                         List.of(),
-                        fared.failure().isEmpty() ? List.of() : List.of(Findings.failure(fared.failure(), "It failed.")),
+                        fared.failure().isEmpty()
+                                ? List.of()
+                                : List.of(Findings.failure(fared.failure(), "It failed.")),
                         List.of())));
     }
 }

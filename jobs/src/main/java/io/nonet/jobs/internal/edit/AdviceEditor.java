@@ -70,7 +70,8 @@ public final class AdviceEditor {
         Statement file = Statement.file(text);
         MeantBlocks meant = new MeantBlocks(spec, text, withoutSecrets);
         return advice.body.stream()
-                .flatMap(wanted -> block(meant, wanted.name.equals("job") ? file : MeantBlocks.job(file), wanted).stream())
+                .flatMap(wanted ->
+                        block(meant, wanted.name.equals("job") ? file : MeantBlocks.job(file), wanted).stream())
                 .findFirst();
     }
 
@@ -78,7 +79,9 @@ public final class AdviceEditor {
         Optional<List<Statement>> found = meant.in(parent, wanted);
         if (found.isEmpty()) {
             wanted.body.removeIf(one -> !one.isBlock() && inheritsIt(meant, parent, wanted, one));
-            return Optional.of(wanted).filter(any -> !wanted.body.isEmpty()).map(any -> HclEdits.addBlock(parent, wanted));
+            return Optional.of(wanted)
+                    .filter(any -> !wanted.body.isEmpty())
+                    .map(any -> HclEdits.addBlock(parent, wanted));
         }
         return found.get().stream()
                 .flatMap(block -> attributes(meant, parent, block, wanted)

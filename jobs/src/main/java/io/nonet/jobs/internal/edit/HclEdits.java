@@ -47,7 +47,8 @@ final class HclEdits {
         boolean endsWithHeredoc =
                 !entries.isEmpty() && list.text(entries.get(entries.size() - 1)).startsWith("<<");
         if (endsWithHeredoc && !hasComma) {
-            throw new NotEditableException("The list " + list.name + " in line " + list.line() + " ends with a heredoc.");
+            throw new NotEditableException(
+                    "The list " + list.name + " in line " + list.line() + " ends with a heredoc.");
         }
         if (text.charAt(feed) == ']') {
             int at = hasComma ? after + 1 : last;
@@ -103,9 +104,7 @@ final class HclEdits {
 
     /** The value of an attribute, with a list on one line. */
     static String value(Statement attribute) {
-        return attribute.entries().isPresent()
-                ? "[" + String.join(", ", entries(attribute)) + "]"
-                : attribute.value();
+        return attribute.entries().isPresent() ? "[" + String.join(", ", entries(attribute)) + "]" : attribute.value();
     }
 
     /** @param isSetOff whether an empty line belongs between these lines and what follows them */
@@ -120,7 +119,8 @@ final class HclEdits {
         if (feed >= block.end()) {
             throw new NotEditableException("The block in line " + block.line() + " does not end on a line of its own.");
         }
-        String next = text.substring(feed + 1, block.end() - 1).lines().findFirst().orElse("");
+        String next =
+                text.substring(feed + 1, block.end() - 1).lines().findFirst().orElse("");
         return insertAfter(
                 text,
                 feed,
@@ -153,7 +153,8 @@ final class HclEdits {
             lines.add(indent + assignment(only.get().name, width, only.get().value()));
             wanted.forEach(one -> lines.add(indent + assignment(one, width)));
         } else if (!inner.isEmpty()) {
-            lines.add(indent + (inner.contains("<<") ? inner : inner.replaceAll("\n(?=[^\r\n])", "\n" + stepIn(block))));
+            lines.add(
+                    indent + (inner.contains("<<") ? inner : inner.replaceAll("\n(?=[^\r\n])", "\n" + stepIn(block))));
         }
         lines.add(indentAt(text, block.start));
         String lineEnd = lineEndAt(text, block.sign);

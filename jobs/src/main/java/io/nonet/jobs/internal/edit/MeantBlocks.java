@@ -73,6 +73,14 @@ final class MeantBlocks {
         if (found.size() == 1) {
             return found.get(0);
         }
+        // Nomad puts a task that is outside a group into one of its name.
+        if (wanted.name.equals("group")
+                && parent.named("task").stream().anyMatch(task -> task.label().equals(wanted.label()))) {
+            if (wanted.body.stream().allMatch(one -> one.name.equals("task"))) {
+                return parent;
+            }
+            throw new NotEditableException("The task " + wanted.label() + " has no block group around it.");
+        }
         all.forEach(MeantBlocks::requireWrittenOut);
         throw new NotEditableException("The file has no block " + wanted.name + " \"" + wanted.label() + "\".");
     }
@@ -202,9 +210,11 @@ final class MeantBlocks {
 
     private Optional<GroupBlock> group(Statement block) {
         return block.outwards()
-                .filter(one -> one.name.equals("group"))
-                .flatMap(one -> job.groups().stream().filter(group -> group.name().equals(one.label())))
-                .findFirst();
+                .filter(one -> one.name.matches("group|task"))
+                .reduce((inner, outer) -> outer)
+                .flatMap(one -> job.groups().stream()
+                        .filter(group -> group.name().equals(one.label()))
+                        .findFirst());
     }
 
     /** Advice has no value that the user gave with {@code --var}. */

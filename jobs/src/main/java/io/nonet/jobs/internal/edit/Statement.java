@@ -204,6 +204,10 @@ final class Statement {
     }
 
     private int line(int position) {
-        return 1 + (int) text.substring(0, position).chars().filter(one -> one == '\n').count();
+        return 1
+                + (int) text.substring(0, position)
+                        .chars()
+                        .filter(one -> one == '\n')
+                        .count();
     }
 }

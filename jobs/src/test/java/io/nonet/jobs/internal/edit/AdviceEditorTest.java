@@ -12,13 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AdviceEditorTest {
-    private static final String CHECK = "check {\ntype = \"http\"\npath = \"/\"\ninterval = \"2s\"\ntimeout = \"1s\"\n}";
+    private static final String CHECK =
+            "check {\ntype = \"http\"\npath = \"/\"\ninterval = \"2s\"\ntimeout = \"1s\"\n}";
 
     @Test
     void joinsTheAttributesAboveOnlyIfNoneOfThemMoves() {
         String update = "update {\n  max_parallel = 1\n}\n";
 
-        assertThat(merge(update, "update { canary = 1 }")).isEqualTo("update {\n  max_parallel = 1\n  canary       = 1\n}\n");
+        assertThat(merge(update, "update { canary = 1 }"))
+                .isEqualTo("update {\n  max_parallel = 1\n  canary       = 1\n}\n");
         assertThat(merge(update, "update { min_healthy_time = \"9s\" }"))
                 .isEqualTo("update {\n  max_parallel = 1\n\n  min_healthy_time = \"9s\"\n}\n");
     }
@@ -41,7 +43,8 @@ class AdviceEditorTest {
     @Test
     void keepsAlignedCommentsAligned() {
         assertThat(merge(
-                        "restart {\n  delay    = \"15s\" # a\n  attempts = 2     # b\n}\n", "restart { delay = \"1s\" }"))
+                        "restart {\n  delay    = \"15s\" # a\n  attempts = 2     # b\n}\n",
+                        "restart { delay = \"1s\" }"))
                 .isEqualTo("restart {\n  delay    = \"1s\" # a\n  attempts = 2    # b\n}\n");
         assertThat(merge("count = 10    # as it is\n", "count = 2")).isEqualTo("count = 2    # as it is\n");
     }
@@ -92,6 +95,16 @@ class AdviceEditorTest {
                 .hasMessageContaining("max_parallel in line 2 comes from a variable");
         assertThat(editor("'Update': {'MaxParallel': 1}, ", "").merge(file, advice))
                 .isEqualTo(file.replace("{\n  }", "{\n    update {\n      canary = 1\n    }\n  }"));
+    }
+
+    @Test
+    void changesATaskOutsideAGroupButMakesNoGroup() {
+        String file = "job \"j\" {\n  task \"g\" {\n    kill_timeout = \"1s\"\n  }\n}";
+
+        assertThat(editor("", "").merge(file, "group \"g\" {\ntask \"g\" { kill_timeout = \"9s\" }\n}"))
+                .isEqualTo(file.replace("1s", "9s"));
+        assertThatThrownBy(() -> editor("", "").merge(file, "group \"g\" { count = 2 }"))
+                .hasMessageContaining("has no block group around it");
     }
 
     @ParameterizedTest

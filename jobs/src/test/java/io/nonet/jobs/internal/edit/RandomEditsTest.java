@@ -75,7 +75,11 @@ class RandomEditsTest {
     }
 
     private static List<String> comments(String text) {
-        return Pattern.compile("# .*").matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile("# .*")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     private static void forCases(long seed, Consumer<Case> check) {
@@ -150,7 +154,8 @@ class RandomEditsTest {
         List<String> path = new ArrayList<>();
         for (String line : lines(text)) {
             String code = line.replaceFirst(" *# .*", "").strip();
-            Matcher found = Pattern.compile("(?s)(?:(\\w+) \\{ )?(\\w+) += (.*?)(?: })?").matcher(code);
+            Matcher found = Pattern.compile("(?s)(?:(\\w+) \\{ )?(\\w+) += (.*?)(?: })?")
+                    .matcher(code);
             if (found.matches()) {
                 String block = found.group(1) != null ? "/" + found.group(1) : path.size() > 2 ? "/" + path.get(2) : "";
                 assertThat(values.put(block + "/" + found.group(2), found.group(3)))
