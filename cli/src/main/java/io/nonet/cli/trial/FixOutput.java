@@ -99,7 +99,10 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
         int kept = found.kept().size();
         if (kept == 0) {
             return switch (before.result().verdict()) {
-                case PASSED -> "Fix: nothing to mend, since the job survived.";
+                case PASSED ->
+                    Survival.advice(before.result().disturbances()).isEmpty()
+                            ? "Fix: nothing to mend, since the job survived."
+                            : "Fix: the job survived, so no trial can show that the advice helps. Make that change yourself.";
                 case FAILED -> "Fix: no change was kept, so there is no diff.";
                 default -> "Fix: nothing was changed, since the job was not shown to fail.";
             };

@@ -71,10 +71,11 @@ final class HclEdits {
         }
         List<Statement> leading =
                 block.body.stream().takeWhile(one -> !one.isBlock()).toList();
-        int width = width(alignedWithLast(leading));
+        List<Statement> above = alignedWithLast(leading);
+        int width = width(above);
         List<String> lines = new ArrayList<>();
-        // A longer name would move the equals signs above it.
-        if (width > 0 && width(wanted) > width) {
+        // A longer name would move the equals signs above it. A comment before a name there counts as part of it.
+        if (width > 0 && (width(wanted) > width || !above.stream().allMatch(HclEdits::beginsItsLine))) {
             lines.add("");
             width = 0;
         }
@@ -132,6 +133,12 @@ final class HclEdits {
     private static String insertAfter(String text, int feed, List<String> lines) {
         String lineEnd = lineEndAt(text, feed);
         return replace(text, feed + 1, feed + 1, String.join(lineEnd, lines) + lineEnd);
+    }
+
+    private static boolean beginsItsLine(Statement statement) {
+        String text = statement.text;
+        return text.substring(text.lastIndexOf('\n', statement.start) + 1, statement.start)
+                .isBlank();
     }
 
     private static boolean isOnOneLine(Statement block) {

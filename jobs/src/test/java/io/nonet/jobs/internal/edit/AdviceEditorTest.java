@@ -31,6 +31,8 @@ class AdviceEditorTest {
                 .isEqualTo("update { canary = 1 } # few\n");
         assertThat(merge("update { canary = 1 } # few\n", "update { auto_promote = true }"))
                 .isEqualTo("update {\n  canary       = 1\n  auto_promote = true\n} # few\n");
+        assertThat(merge("update { /* few */ canary = 1 }\n", "update { a = 1 }"))
+                .isEqualTo("update {\n  /* few */ canary = 1\n\n  a = 1\n}\n");
         assertThat(merge("update {}\n", "update { canary = 1 }")).isEqualTo("update {\n  canary = 1\n}\n");
     }
 
