@@ -9,6 +9,6 @@ client {
     "/usr/bin/sleep" = "/usr/bin/sleep"
     "/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2" = "/lib64/ld-linux-x86-64.so.2"
     "/lib/x86_64-linux-gnu/libc.so.6" = "/lib/x86_64-linux-gnu/libc.so.6"
-    "/lib/x86_64-linux-gnu/libtinfo.so.6.4" = "/lib/x86_64-linux-gnu/libtinfo.so.6"
+    "/lib/x86_64-linux-gnu/libtinfo.so.6.5" = "/lib/x86_64-linux-gnu/libtinfo.so.6"
   }
 }
