@@ -171,6 +171,9 @@ final class FixSearch {
                     .helps()) {
                 continue;
             }
+            if (harmed.isEmpty()) {
+                trials.ruleOutLuck(rest, change.disturbances());
+            }
             Improvement own = trials.compare(rest, changes, failed);
             // Only the changes together are shown to help as long as the rest has no result.
             boolean isInDoubt = own == Improvement.UNKNOWN

@@ -18,12 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What is known of each version of the job files. Runs a trial for what is asked and not known yet. */
 final class FixTrials {
     /** An inconclusive disturbance gets one more run. */
     private static final int MOST_RUNS = 2;
+    /** Consul runs a first check at a random time within its interval. A job that survives one run in three passes this in 4 %. */
+    private static final int RUNS_AGAINST_LUCK = 3;
 
     private final Selection selection;
     private final Function<List<Change>, List<JobFile>> copies;
@@ -40,6 +44,24 @@ final class FixTrials {
         Optional<String> defect = Optional.empty();
         /** The last trial with all disturbances. */
         Optional<TrialOutcome> whole = Optional.empty();
+
+        long runs(String label) {
+            return asked.stream().filter(label::equals).count();
+        }
+
+        boolean hasFailed(String label) {
+            return of(label).anyMatch(one -> one.verdict() == Verdict.FAILED);
+        }
+
+        boolean hasSurvived(String label) {
+            return of(label).findAny().isPresent()
+                    && of(label).allMatch(Improvement::isConclusive)
+                    && !hasFailed(label);
+        }
+
+        private Stream<JobTried> of(String label) {
+            return results.values().stream().filter(one -> one.disturbance().equals(label));
+        }
     }
 
     /**
@@ -114,9 +136,30 @@ final class FixTrials {
 
     private void complete(List<Change> changes, Set<String> disturbances) {
         Known known = known(changes);
+        runWhile(
+                changes,
+                label -> disturbances.contains(label)
+                        && known.runs(label) < MOST_RUNS
+                        && !known.hasFailed(label)
+                        && !known.hasSurvived(label));
+    }
+
+    /** Repeats those of the disturbances that were survived, until one fails or that can hardly be luck. */
+    void ruleOutLuck(List<Change> changes, Set<String> disturbances) {
+        Known known = known(changes);
+        Set<String> survived = disturbances.stream().filter(known::hasSurvived).collect(Collectors.toSet());
+        runWhile(
+                changes,
+                label -> survived.contains(label)
+                        && known.runs(label) < RUNS_AGAINST_LUCK
+                        && survived.stream().allMatch(known::hasSurvived));
+    }
+
+    private void runWhile(List<Change> changes, Predicate<String> isOpen) {
+        Known known = known(changes);
         while (known.defect.isEmpty()) {
             List<Disturbance> open = selection.all().stream()
-                    .filter(one -> disturbances.contains(one.label()) && isOpen(known, one.label()))
+                    .filter(one -> isOpen.test(one.label()))
                     .toList();
             if (open.isEmpty()) {
                 return;
@@ -125,16 +168,6 @@ final class FixTrials {
                     open, selection.named().stream().filter(open::contains).collect(Collectors.toSet()));
             note(known, some, trial.apply(changes, some));
         }
-    }
-
-    private static boolean isOpen(Known known, String label) {
-        List<JobTried> results = known.results.values().stream()
-                .filter(one -> one.disturbance().equals(label))
-                .toList();
-        return known.asked.stream().filter(label::equals).count() < MOST_RUNS
-                && (results.isEmpty()
-                        || (!results.stream().allMatch(Improvement::isConclusive)
-                                && results.stream().noneMatch(one -> one.verdict() == Verdict.FAILED)));
     }
 
     /** One trial of these changes with all disturbances. It is no pass if another trial of them has failed. */

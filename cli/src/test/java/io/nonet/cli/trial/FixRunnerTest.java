@@ -105,6 +105,16 @@ class FixRunnerTest {
     }
 
     @Test
+    void keepsAChangeWithoutWhichTheJobSurvivesOnlyNowAndThen() {
+        World fickle = (text, disturbance) ->
+                disturbance.equals(KILL) || (text.contains("delay") && (text.contains("check") || trials.size() < 5))
+                        ? SURVIVES
+                        : fails("delay", "check");
+
+        assertThat(kept(fix(fickle))).containsExactly("delay", "check");
+    }
+
+    @Test
     void keepsChangesThatHelpOnlyTogether() {
         assertThat(kept(fix(drainNeeds(List.of("delay", "check"), "delay", "check"))))
                 .containsExactly("delay", "check");
