@@ -3,18 +3,24 @@ package io.nonet.scenarios.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.junit.NonetTest;
+import io.nonet.junit.NonetExtension;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.scenarios.SmallTopology;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stack with time-outs and retries, and one without, side by side. */
-@NonetTest
 class DependenciesIT {
+    /** Four jobs on nine nodes, beside another test, leave two cores too busy for a verdict. */
+    @RegisterExtension
+    static final NonetExtension NONET =
+            NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
+
     @ParameterizedTest
     @ValueSource(strings = {"raw_exec", "docker", "bridge"})
     void onlyTheCallerWithTimeOutsSurvives(String kind, Cluster cluster) {
