@@ -23,6 +23,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
@@ -211,6 +213,21 @@ public final class SideContainer implements AutoCloseable {
 
     public String log() {
         return ContainerOutput.log(docker, id);
+    }
+
+    /**
+     * The text of one of its files.
+     *
+     * @throws EnvironmentUnusableException if there is none
+     */
+    public String read(String path) {
+        try (var archive = new TarArchiveInputStream(
+                docker.copyArchiveFromContainerCmd(id, path).exec())) {
+            archive.getNextEntry();
+            return new String(archive.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException | DockerException e) {
+            throw failed(name, "cannot read " + path + ": " + e.getMessage(), e);
+        }
     }
 
     /**

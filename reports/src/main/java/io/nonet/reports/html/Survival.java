@@ -32,7 +32,7 @@ public final class Survival {
     private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
 
-    private static final List<String> LEADING = List.of("downtime", "writes");
+    private static final List<String> LEADING = List.of("plan", "bad-release", "downtime", "writes");
 
     private Survival() {}
 

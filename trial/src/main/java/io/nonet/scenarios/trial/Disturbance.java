@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
  * minutes for clients that have not contacted it yet. "The client" is the one that runs most of the jobs.
  */
 public enum Disturbance {
+    /** Nomad rolls the jobs out over their old versions. Skipped without these, which only {@code nonet try --from} has. */
+    RELEASE,
+    /** Then it rolls out the old versions again. */
+    ROLLBACK,
     /** A task of each group gets SIGKILL. */
     KILLED_TASK,
     /** An operator drains the client. */
@@ -23,6 +27,12 @@ public enum Disturbance {
     LOST_CLIENT,
     /** Nomad rolls out a new version of each job, which differs in its {@code meta} only. */
     ROLLING_UPDATE,
+    /** Nomad gets a version of each group that never starts. */
+    UNSTARTABLE_RELEASE,
+    /** The same with one that starts, and never passes its checks. Skipped if no group has a service. */
+    UNHEALTHY_RELEASE,
+    /** The same with one that dies 20 s after it has passed its checks. */
+    DYING_RELEASE,
     /** The client's agents are cut off from all other nodes until the jobs run elsewhere. */
     ISOLATED_CLIENT,
     /** The client's Nomad agent is frozen until the jobs run elsewhere. */

@@ -80,7 +80,12 @@ public record GroupBlock(
     }
 
     /** Settings that the file leaves out are empty; their defaults depend on the job's type. */
-    public record Reschedule(Origin origin, Optional<Boolean> isUnlimited, Optional<Integer> attempts) {}
+    public record Reschedule(Origin origin, Optional<Boolean> isUnlimited, Optional<Integer> attempts) {
+        /** Whether Nomad replaces no failed instance of a service job. */
+        public boolean isOff() {
+            return !isUnlimited.orElse(true) && attempts.orElse(0) == 0;
+        }
+    }
 
     /**
      * What the group does when its client is out of reach. A time that the file leaves out is zero.

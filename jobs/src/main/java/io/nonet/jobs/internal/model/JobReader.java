@@ -113,6 +113,8 @@ final class JobReader {
                 block.givenText("HealthCheck"),
                 block.time("MinHealthyTime"),
                 block.time("HealthyDeadline"),
+                block.time("ProgressDeadline"),
+                block.flag("AutoRevert"),
                 block.time("Stagger"),
                 block.number("Canary"),
                 block.json()

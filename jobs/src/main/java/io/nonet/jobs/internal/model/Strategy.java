@@ -18,6 +18,8 @@ public record Strategy(
         Optional<String> healthCheck,
         Optional<Duration> minHealthyTime,
         Optional<Duration> healthyDeadline,
+        Optional<Duration> progressDeadline,
+        Optional<Boolean> autoRevert,
         Optional<Duration> stagger,
         Optional<Integer> canary,
         List<String> settings) {
@@ -34,6 +36,8 @@ public record Strategy(
                 healthCheck.or(ofJob::healthCheck),
                 minHealthyTime.or(ofJob::minHealthyTime),
                 healthyDeadline.or(ofJob::healthyDeadline),
+                progressDeadline.or(ofJob::progressDeadline),
+                autoRevert.or(ofJob::autoRevert),
                 stagger.or(ofJob::stagger),
                 canary.or(ofJob::canary),
                 Stream.concat(settings.stream(), ofJob.settings.stream())

@@ -48,6 +48,9 @@ public record TaskBlock(
         String killSignal,
         boolean hasUser,
         boolean isCsiPlugin) {
+    /** The name in a stand-in's {@code meta} whose value changes with the settings of the real task's driver. */
+    public static final String STANDS_IN_FOR = "nonet-stands-in-for";
+
     public TaskBlock {
         mounts = List.copyOf(mounts);
         services = List.copyOf(services);

@@ -33,7 +33,7 @@ public final class StandIns {
     public static final String IMAGE = "nonet-stand-in:1";
 
     /** Below {@code /usr}, which the driver {@code exec} gives its tasks. */
-    private static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
+    static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
 
     private static final String SUCCEEDS = "/usr/bin/true";
     private static final Set<String> CONTAINER_DRIVERS = Set.of("docker", "podman", "containerd-driver");
@@ -230,6 +230,10 @@ public final class StandIns {
 
     private void replaceProgram(TaskBlock task, List<String> ports) {
         ObjectNode settings = settingsOf(task);
+        // So Nomad replaces a stand-in whenever it would replace the real task.
+        editor.at(task.origin())
+                .withObjectProperty("Meta")
+                .put(TaskBlock.STANDS_IN_FOR, Integer.toHexString(settings.hashCode()));
         if (task.driver().equals("docker")) {
             settings.retain(KEPT_SETTINGS).put("image", IMAGE);
         } else {
@@ -263,7 +267,7 @@ public final class StandIns {
     }
 
     /** Its own, and the usual ones unless a template sends them. */
-    private static String stopSignals(TaskBlock task) {
+    static String stopSignals(TaskBlock task) {
         Set<String> signals = new TreeSet<>(List.of("SIGINT", "SIGTERM"));
         task.templates()
                 .forEach(template -> signals.remove(template.changeSignal().toUpperCase(Locale.ROOT)));

@@ -125,6 +125,7 @@ public final class JobAdvice {
                             && !group.block().reschedule().isUnlimited().orElse(true),
                     """
                     reschedule {
+                      attempts       = 0
                       delay          = "5s"
                       delay_function = "constant"
                       unlimited      = true

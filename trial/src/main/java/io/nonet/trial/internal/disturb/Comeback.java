@@ -48,7 +48,7 @@ public final class Comeback {
     public Optional<String> awaitBack(LongSupplier lastChange) {
         Optional<String> unhealthy = jobs.awaitHealthy(
                 "the jobs are healthy again and stay so",
-                limits.extend(Waits.RECOVERY),
+                notes.isHopeless() ? Duration.ZERO : limits.extend(Waits.RECOVERY),
                 setup.clients().probes(),
                 lastChange);
         awaitRequests("requests succeed again", unhealthy.isEmpty());

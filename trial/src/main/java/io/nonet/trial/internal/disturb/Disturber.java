@@ -3,8 +3,10 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,10 +16,15 @@ public interface Disturber {
     /** The class of a disturbance. */
     static Disturber of(Disturbance disturbance) {
         return switch (disturbance) {
+            case RELEASE -> new VersionSwitch(true, Kind.GRACEFUL);
+            case ROLLBACK -> new VersionSwitch(false, Kind.GRACEFUL);
             case KILLED_TASK -> new KilledTask();
             case DRAINED_CLIENT -> new DrainedClient();
             case LOST_CLIENT -> new LostClient();
             case ROLLING_UPDATE -> new RollingUpdate();
+            case UNSTARTABLE_RELEASE -> new BrokenRelease(Defect.NEVER_STARTS);
+            case UNHEALTHY_RELEASE -> new BrokenRelease(Defect.NEVER_PASSES);
+            case DYING_RELEASE -> new BrokenRelease(Defect.DIES);
             case ISOLATED_CLIENT -> new IsolatedClient();
             case FROZEN_AGENT -> new FrozenAgent();
             case CUT_OFF_CLIENT -> new CutOffClient();

@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.client.nomad.JobSpec;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -8,83 +10,151 @@ import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Findings;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Submits a new version of a job that differs only in its {@code meta}, and waits until Nomad has rolled it out. */
+/** The rollout of one version of a job. */
 final class JobUpdate {
+    private static final String MARK = "nonet-try";
+
+    final long version;
+
     private final Stage stage;
     private final TrialJob job;
-    private final long version;
+    private boolean wasPromotedByHand;
 
-    /** Submits the new version. */
+    /** Follows the version that Nomad has now. */
     JobUpdate(Stage stage, TrialJob job) {
         this.stage = stage;
         this.job = job;
-        String moment = Long.toString(stage.cluster.timeline().nanos());
-        stage.story.step(
-                "submit a new version of job " + job.id(),
-                () -> job.running.change(spec -> spec.withMeta("nonet-try", moment)));
         this.version = job.running.nomad().jobs().read(job.id()).orElseThrow().version();
+    }
+
+    /** @param what such as {@code a new version} */
+    static JobUpdate submit(Stage stage, TrialJob job, JobSpec spec, String what) {
+        stage.story.step("submit " + what + " of job " + job.id(), () -> RunningJob.run(stage.cluster, spec));
+        return new JobUpdate(stage, job);
+    }
+
+    /** Submits a version that differs only in its {@code meta}. */
+    static JobUpdate ofMeta(Stage stage, TrialJob job) {
         job.groups.forEach(stage.victims::hits);
+        String moment = Long.toString(stage.cluster.timeline().nanos());
+        return submit(stage, job, job.spec().withMeta(MARK, moment), "a new version");
+    }
+
+    /** The job as Nomad has it, with all defaults. */
+    static JobSpec registered(TrialJob job) {
+        return job.running.nomad().jobs().spec(job.id()).orElseThrow();
+    }
+
+    /** The job as it was last submitted, with the {@code meta} of an earlier round. */
+    static JobSpec asItRuns(TrialJob job) {
+        String mark = registered(job).json().path("Meta").path(MARK).asText();
+        return mark.isEmpty() ? job.spec() : job.spec().withMeta(MARK, mark);
     }
 
     /** @param mayBeGivenUp whether its first instances could not start, so that Nomad is right to end it */
     void await(boolean mayBeGivenUp) {
         stage.notes.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
-        Duration each = Waits.RECOVERY
-                .plus(new JobTimes(job.spec()).minHealthyTime())
-                .plus(job.model.update().stagger().orElse(Duration.ZERO));
-        Duration limit = stage.limits.extend(each).multipliedBy(job.count());
-        stage.waits
-                .until(
-                        "version " + version + " of job " + job.id() + " is rolled out",
-                        limit,
-                        () -> failure().isPresent() ? Optional.empty() : missing())
-                .map(missing -> "The update has not ended after " + limit.toSeconds() + " s: " + missing)
-                .or(this::failure)
+        awaitEnd()
                 .ifPresent(words -> stage.notes.found(
                         job,
-                        mayBeGivenUp
-                                        && deployment()
-                                                .filter(found -> found.status().equals("failed"))
-                                                .isPresent()
+                        mayBeGivenUp && hasFailed()
                                 ? Findings.note("failed-update", words + ". Submit it again once Vault is unsealed.")
                                 : Findings.failure("stuck-update", words)));
     }
 
-    private Optional<Deployment> deployment() {
+    /** Waits until Nomad has rolled it out. Returns why it has not. */
+    Optional<String> awaitEnd() {
+        return awaitEnd(limitOfOne(), Optional::empty);
+    }
+
+    /**
+     * The same with another limit for each instance.
+     *
+     * @param hopeless is asked at each look; words end the wait
+     */
+    Optional<String> awaitEnd(Duration each, Waits.Condition hopeless) {
+        Duration limit = each.multipliedBy(turns());
+        Waits.Condition failure = () -> failure().or(hopeless::missing);
+        return stage.waits
+                .until(
+                        "version " + version + " of job " + job.id() + " is rolled out",
+                        limit,
+                        () -> failure.missing().isPresent() ? Optional.empty() : missing())
+                .map(missing -> "The update has not ended after " + limit.toSeconds() + " s: " + missing)
+                .or(failure::missing);
+    }
+
+    /** How long one instance may take. */
+    Duration limitOfOne() {
+        JobTimes times = new JobTimes(job.spec());
+        return stage.limits.extend(Waits.RECOVERY
+                .plus(times.minHealthyTime())
+                .plus(job.model.update().stagger().orElse(Duration.ZERO)));
+    }
+
+    /** One for each instance, and one for the canaries, which come before all others. */
+    int turns() {
+        boolean hasCanaries = job.groups.stream()
+                .anyMatch(group -> group.block().update().canary().orElse(0) > 0);
+        return job.count() + (hasCanaries ? 1 : 0);
+    }
+
+    Optional<Deployment> deployment() {
         return job.running.nomad().jobs().history(job.id()).deployments().stream()
                 .filter(found -> found.jobVersion() == version)
                 .max(Comparator.comparingLong(Deployment::createIndex));
     }
 
+    boolean hasFailed() {
+        return deployment().filter(found -> found.status().equals("failed")).isPresent();
+    }
+
+    boolean runs(Allocation allocation) {
+        return Objects.equals(allocation.jobVersion(), version);
+    }
+
+    boolean wasPromotedByHand() {
+        return wasPromotedByHand;
+    }
+
     /** Why the update will never end; empty while it may. */
     private Optional<String> failure() {
-        boolean isAtRest = job.running.allocations().stream()
-                .allMatch(allocation -> allocation.isEnded() || RunningJob.isMeantToRunAndDoes(allocation));
         return deployment()
                 .filter(found -> Set.of("failed", "cancelled").contains(found.status()))
                 .map(found -> "Nomad gave up on the new version: " + found.statusDescription())
-                .or(() -> job.unplaced().entrySet().stream()
-                        .filter(any -> isAtRest)
-                        .map(unplaced -> "The update is stuck: Nomad cannot place the new version of "
-                                + unplaced.getKey() + ": " + unplaced.getValue())
-                        .findFirst());
+                .or(this::lackOfRoom);
     }
 
-    /** What is left to do. Promotes canaries that wait for it, as an operator would. */
+    /** Words if all instances are at rest, and Nomad cannot place the next one. */
+    Optional<String> lackOfRoom() {
+        List<Allocation> all = job.running.allocations();
+        return job.unplaced().entrySet().stream()
+                .filter(any -> all.stream().allMatch(one -> one.isEnded() || RunningJob.isMeantToRunAndDoes(one)))
+                .map(unplaced -> "The update is stuck: Nomad cannot place the new version of " + unplaced.getKey()
+                        + ": " + unplaced.getValue())
+                .findFirst();
+    }
+
+    /** Promotes canaries that are healthy and wait for it, as an operator would. */
+    void promoteIfDue(Deployment deployment) {
+        if (deployment.statusDescription().contains("requires manual promotion")
+                && deployment.groups().values().stream()
+                        .allMatch(group -> group.promoted() || group.healthy() >= group.desiredCanaries())) {
+            job.running.nomad().deployments().promote(deployment.id());
+            wasPromotedByHand = true;
+        }
+    }
+
+    /** What is left to do. */
     private Optional<String> missing() {
         Optional<Deployment> deployment = deployment();
-        deployment
-                .filter(found -> found.statusDescription().contains("requires manual promotion"))
-                .filter(found -> found.groups().values().stream()
-                        .allMatch(group -> group.promoted() || group.healthy() >= group.desiredCanaries()))
-                .ifPresent(found -> job.running.nomad().deployments().promote(found.id()));
-        long updated = job.running.running().stream()
-                .filter(allocation -> Objects.equals(allocation.jobVersion(), version))
-                .count();
+        deployment.ifPresent(this::promoteIfDue);
+        long updated = job.running.running().stream().filter(this::runs).count();
         boolean isDone = updated == job.count()
                 && (job.deploymentMayHang()
                         || deployment

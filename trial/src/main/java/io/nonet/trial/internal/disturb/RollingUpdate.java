@@ -18,7 +18,7 @@ final class RollingUpdate implements Disturber {
                 .map(stage.jobs::of)
                 .distinct()
                 .toList()) {
-            new JobUpdate(stage, job).await(false);
+            JobUpdate.ofMeta(stage, job).await(false);
         }
     }
 }

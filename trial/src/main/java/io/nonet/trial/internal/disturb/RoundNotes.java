@@ -3,7 +3,9 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.observe.CheckRuns;
+import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +20,10 @@ public final class RoundNotes {
     private final List<String> evidence = new ArrayList<>();
     private final Map<ServiceProbe, String> failing = new HashMap<>();
 
+    private final Map<TrialJob, List<BadRelease>> badReleases = new HashMap<>();
+    private final Map<TrialJob, List<Phase>> phases = new HashMap<>();
+    private boolean isHopeless;
+
     RoundNotes(CheckRuns check) {
         this.check = check;
     }
@@ -28,6 +34,31 @@ public final class RoundNotes {
 
     public List<Finding> findings(TrialJob job) {
         return findings.getOrDefault(job, List.of()).stream().distinct().toList();
+    }
+
+    void saw(TrialJob job, BadRelease release) {
+        badReleases.computeIfAbsent(job, any -> new ArrayList<>()).add(release);
+    }
+
+    public List<BadRelease> badReleases(TrialJob job) {
+        return badReleases.getOrDefault(job, List.of());
+    }
+
+    void begins(TrialJob job, Phase phase) {
+        phases.computeIfAbsent(job, any -> new ArrayList<>()).add(phase);
+    }
+
+    public List<Phase> phases(TrialJob job) {
+        return phases.getOrDefault(job, List.of());
+    }
+
+    /** Says that the disturbance has already waited in vain for a job to get healthy. */
+    void givesUp() {
+        isHopeless = true;
+    }
+
+    boolean isHopeless() {
+        return isHopeless;
     }
 
     public void notShown(TrialJob job, String why) {

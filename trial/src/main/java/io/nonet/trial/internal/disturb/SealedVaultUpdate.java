@@ -29,7 +29,7 @@ final class SealedVaultUpdate implements Disturber {
                 .distinct()
                 .toList();
         List<JobUpdate> updates = new ArrayList<>();
-        SealedVault.during(stage, () -> jobs.forEach(job -> updates.add(new JobUpdate(stage, job))));
+        SealedVault.during(stage, () -> jobs.forEach(job -> updates.add(JobUpdate.ofMeta(stage, job))));
         updates.forEach(update -> update.await(true));
     }
 }

@@ -7,7 +7,6 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
@@ -212,9 +211,7 @@ public final class TrialJob {
         List<Allocation> all = running.allocations();
         return !isSystem()
                 && groups.stream().anyMatch(group -> {
-                    GroupBlock.Reschedule policy = group.block().reschedule();
-                    return !policy.isUnlimited().orElse(true)
-                            && policy.attempts().orElse(0) == 0
+                    return group.block().reschedule().isOff()
                             && all.stream()
                                             .filter(group::has)
                                             .filter(TrialJob::isPlaced)

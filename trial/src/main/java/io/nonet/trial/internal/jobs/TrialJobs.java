@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobTimes;
@@ -28,17 +29,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The jobs of a trial on one cluster: plans them, starts them in the order in which they look each other up, and waits for them. */
 public final class TrialJobs {
     private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
 
-    /** In the order of their files. */
+    /** In the order of their files, each in the version that runs or is being rolled out. */
     public final List<TrialJob> all;
+
+    private final List<TrialJob> current;
+    /** The other version of each; none if the jobs have only one. */
+    private volatile List<TrialJob> others = List.of();
 
     private final Cluster cluster;
     private final Story story;
@@ -48,7 +55,8 @@ public final class TrialJobs {
         this.cluster = cluster;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
-        this.all = List.copyOf(all);
+        this.current = new CopyOnWriteArrayList<>(all);
+        this.all = Collections.unmodifiableList(current);
     }
 
     /**
@@ -74,6 +82,49 @@ public final class TrialJobs {
 
     public List<Group> groups() {
         return all.stream().flatMap(job -> job.groups.stream()).toList();
+    }
+
+    /** These jobs, which {@link #switchVersions} turns into the next ones, of the same ids in the same order. */
+    public TrialJobs followedBy(TrialJobs next) {
+        TrialJobs both = new TrialJobs(cluster, all);
+        both.others = List.copyOf(next.all);
+        return both;
+    }
+
+    /** From now on each job is judged by its other version. Submits nothing. */
+    public void switchVersions() {
+        List<TrialJob> before = List.copyOf(current);
+        current.replaceAll(job -> otherVersion(job).orElse(job));
+        others = before;
+    }
+
+    public Optional<TrialJob> otherVersion(TrialJob job) {
+        return others.stream().filter(other -> other.id().equals(job.id())).findFirst();
+    }
+
+    /** Those of both versions, if the jobs have two. */
+    public List<Group> groupsOfAllVersions() {
+        return Stream.concat(all.stream(), others.stream())
+                .flatMap(job -> job.groups.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a group is missing in the other version of its job, and so has no instances before a rollout. */
+    public boolean isAdded(Group group) {
+        return otherVersion(of(group))
+                .filter(other -> other.groups.stream().noneMatch(own -> own.id().equals(group.id())))
+                .isPresent();
+    }
+
+    /** The health of all allocations. During a rollout, that by either version counts. */
+    public List<AllocationHealth> health() {
+        Map<String, AllocationHealth> byId = new LinkedHashMap<>();
+        Stream.concat(all.stream(), others.stream())
+                .flatMap(job -> job.running.health().stream())
+                .forEach(one ->
+                        byId.merge(one.allocation().id(), one, (first, next) -> first.isHealthy() ? first : next));
+        return List.copyOf(byId.values());
     }
 
     public TrialJob of(Group group) {

@@ -38,9 +38,10 @@ public final class Disks {
     /** What each allocation had when it was first seen healthy. */
     private final Map<String, Disk> first = new ConcurrentHashMap<>();
 
-    private final Set<Group> withData = ConcurrentHashMap.newKeySet();
+    /** By the groups' ids, since a group keeps its files from one version to the next. */
+    private final Set<List<String>> withData = ConcurrentHashMap.newKeySet();
     /** The keys of the files that an instance of a group synced, once one was watched. */
-    private final Map<Group, Set<String>> synced = new ConcurrentHashMap<>();
+    private final Map<List<String>, Set<String>> synced = new ConcurrentHashMap<>();
 
     /**
      * Call it once the jobs are healthy, and before they get requests.
@@ -83,7 +84,7 @@ public final class Disks {
         Map<Group, List<Disk>> disks = read();
         List<Runnable> traces = new ArrayList<>();
         disks.forEach((group, own) -> own.stream()
-                .filter(disk -> !synced.containsKey(group) && files(disk).haveChanged())
+                .filter(disk -> !synced.containsKey(group.id()) && files(disk).haveChanged())
                 .findFirst()
                 .ifPresent(disk -> traces.add(() -> trace(group, disk.allocation()))));
         Parallel.forEach(AT_ONCE, traces, Runnable::run);
@@ -94,7 +95,7 @@ public final class Disks {
         Map<String, Disk.File> files = new HashMap<>(
                 DiskReader.read(cluster, group, allocation, since, TRACE).files());
         files.values().removeIf(file -> !file.has(Disk.Sign.SYNCED));
-        synced.put(group, Set.copyOf(files.keySet()));
+        synced.put(group.id(), Set.copyOf(files.keySet()));
     }
 
     private DataFiles files(Disk disk) {
@@ -110,12 +111,12 @@ public final class Disks {
     private Disk read(Group group, Allocation allocation) {
         Disk seen = DiskReader.read(cluster, group, allocation, since, Duration.ZERO);
         Map<String, Disk.File> files = new HashMap<>(seen.files());
-        synced.getOrDefault(group, Set.of())
+        synced.getOrDefault(group.id(), Set.of())
                 .forEach(key -> files.computeIfPresent(key, (any, file) -> file.with(Disk.Sign.SYNCED)));
         Disk disk = new Disk(allocation, seen.storages(), files, seen.cuts(), seen.hostNames(), seen.shells());
         first.putIfAbsent(allocation.id(), disk);
         if (files(disk).mayHoldData()) {
-            withData.add(group);
+            withData.add(group.id());
         }
         return disk;
     }
@@ -128,6 +129,6 @@ public final class Disks {
                         .flatMap(change -> change.before().stream())
                         .map(disk -> disk.allocation().id())
                         .toList());
-        return new DiskRecord(own, changes, withData.contains(group), whyNotRead(group));
+        return new DiskRecord(own, changes, withData.contains(group.id()), whyNotRead(group));
     }
 }

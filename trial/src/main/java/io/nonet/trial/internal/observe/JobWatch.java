@@ -78,9 +78,7 @@ public final class JobWatch implements AutoCloseable {
     private void lookAtHealth() {
         List<AllocationHealth> all;
         try {
-            all = jobs.all.stream()
-                    .flatMap(job -> job.running.health().stream())
-                    .toList();
+            all = jobs.health();
         } catch (ClientException e) {
             // The spans stay as they are, but nobody knows that the jobs did.
             lastChange = cluster.timeline().nanos();
@@ -114,9 +112,10 @@ public final class JobWatch implements AutoCloseable {
                 .count();
         incomplete.update(groups(group -> whole.applyAsLong(group) < group.count()), now);
         // A service goes by its checks, whatever the tasks beside it do.
-        Set<Group> without = groups(group -> group.services().isEmpty()
-                ? whole.applyAsLong(group) == 0
-                : healthy.apply(group).findAny().isEmpty());
+        Set<Group> without = groups(group -> !jobs.isAdded(group)
+                && (group.services().isEmpty()
+                        ? whole.applyAsLong(group) == 0
+                        : healthy.apply(group).findAny().isEmpty()));
         down.update(without, now);
         servicesDown.update(
                 without.stream()

@@ -20,6 +20,9 @@ public final class Findings {
     /** The id of a note that a job has failed while the host or the cluster was in trouble. */
     public static final String CLUSTER_TROUBLE = "cluster-trouble";
 
+    /** The id of a note that a canary got users' requests. */
+    public static final String CANARY_USED = "canary-used";
+
     private Findings() {}
 
     public static boolean has(JobTried result, String id) {

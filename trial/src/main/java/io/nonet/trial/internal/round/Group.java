@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.model.GroupBlock;
@@ -31,12 +32,22 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
 
+    /** Defaults of the block {@code update}. */
+    public static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
+
+    public static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
+
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
         return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
     }
 
     public String name() {
         return block.name();
+    }
+
+    /** What it has in common with the same group in another version of its job. */
+    public List<String> id() {
+        return List.of(job, name());
     }
 
     /** The services that each instance registers, in Consul or Nomad. */
@@ -108,6 +119,29 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                 .map(own -> Collections.min(List.of(own.killTimeout(), MAX_KILL_TIMEOUT)))
                 .findFirst()
                 .orElse(USUAL_KILL_TIMEOUT);
+    }
+
+    /** Whether its deployments wait for a check to pass. */
+    public boolean awaitsChecks() {
+        return block.update().healthCheck().orElse("checks").equals("checks")
+                && services().stream()
+                        .flatMap(service -> service.checks().stream())
+                        .anyMatch(check -> !check.accepts(CheckStatus.CRITICAL));
+    }
+
+    /**
+     * When Nomad gives up on a version of which no instance gets healthy, at the latest: {@code shouldFailEarly} and {@code watch} in
+     * {@code nomad/deploymentwatcher/deployment_watcher.go}.
+     */
+    public Duration deploymentDeadline() {
+        Duration progress = block.update().progressDeadline().orElse(PROGRESS_DEADLINE);
+        return progress.isZero() || block.reschedule().isOff()
+                ? block.update().healthyDeadline().orElse(HEALTHY_DEADLINE)
+                : progress;
+    }
+
+    public boolean revertsByItself() {
+        return block.update().autoRevert().orElse(false);
     }
 
     public boolean usesVault() {

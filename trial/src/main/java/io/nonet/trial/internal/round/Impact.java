@@ -26,9 +26,13 @@ public record Impact(Kind kind, Set<Trait> traits) {
     /**
      * Which requests may fail, and why, in a few words.
      *
-     * @param acceptsOutage whether there is a single instance, which the user allows to be down
+     * @param hasSingle whether there is a single instance
      */
-    public String mayFail(boolean acceptsOutage) {
+    public String mayFail(boolean hasSingle, Limits limits) {
+        boolean acceptsOutage = hasSingle && limits.maxOutage().isPresent();
+        if (hasSingle && !acceptsOutage && has(Trait.BREAKS_RELEASE)) {
+            return "all (single instance)";
+        }
         return switch (kind) {
             case CRASH -> "some (crash)";
             case OUTAGE -> "all (outage)";

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param unhealthy what it lacks if it did not get healthy again
  * @param backAfter how long it took to be healthy and to answer again, if it did
  * @param leftovers services and processes of its ended allocations
+ * @param phases of its rollouts, in their order
  */
 public record JobRecord(
         String id,
@@ -25,11 +26,21 @@ public record JobRecord(
         Optional<String> unhealthy,
         Duration backAfter,
         List<String> leftovers,
-        List<GroupRecord> groups) {
+        List<GroupRecord> groups,
+        List<BadRelease> badReleases,
+        List<Phase> phases) {
     public JobRecord {
         missingServices = List.copyOf(missingServices);
         findings = List.copyOf(findings);
         leftovers = List.copyOf(leftovers);
         groups = List.copyOf(groups);
+        badReleases = List.copyOf(badReleases);
+        phases = List.copyOf(phases);
+    }
+
+    public Optional<BadRelease> badReleaseOf(Group group) {
+        return badReleases.stream()
+                .filter(one -> one.group().equals(group.name()))
+                .findFirst();
     }
 }

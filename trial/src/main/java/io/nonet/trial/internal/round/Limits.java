@@ -27,6 +27,10 @@ public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> 
         return new Limits(timeout, hold, maxOutage, caches);
     }
 
+    Limits withAnyOutage() {
+        return new Limits(requestTimeout, hold, maxOutage.or(() -> Optional.of(Duration.ofDays(1))), caches);
+    }
+
     /** Whether one of the caches is a path, and not a service. */
     public static boolean isPath(String cache) {
         return cache.contains("/");

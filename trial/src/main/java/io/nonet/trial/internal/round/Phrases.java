@@ -18,6 +18,11 @@ public final class Phrases {
         return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
     }
 
+    /** In minutes if it is that long. */
+    public static String time(Duration time) {
+        return time.toSeconds() < 120 ? time.toSeconds() + " s" : Math.round(time.toSeconds() / 60.0) + " min";
+    }
+
     /** Such as {@code 1 file} or {@code 2 files}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");

@@ -73,6 +73,23 @@ public record RoundRecord(
         return traffic.stream().filter(some -> some.probe().reaches(group)).toList();
     }
 
+    /** Whether nothing stands in for the group's only instance. */
+    public boolean isSingle(Group group) {
+        return group.count() == 1
+                && (group.services().isEmpty()
+                        || group.services().stream().anyMatch(service -> instances(service.name()) == 1));
+    }
+
+    /** The user's limits. A single instance that a bad release has replaced may be down for any time, unless they name one. */
+    public Limits acceptedLimits() {
+        boolean hasLostASingle = jobs.stream().anyMatch(job -> job.groups().stream()
+                .map(GroupRecord::group)
+                .filter(this::isSingle)
+                .flatMap(group -> job.badReleaseOf(group).stream())
+                .anyMatch(release -> release.lost() > 0));
+        return hasLostASingle ? limits.withAnyOutage() : limits;
+    }
+
     /** The number of instances of a service. */
     public int instances(String service) {
         return instancesOf(group -> group.provides(service));

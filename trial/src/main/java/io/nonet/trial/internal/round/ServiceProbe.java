@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What clients send to a service.
@@ -39,6 +40,23 @@ public record ServiceProbe(
 
     public ServiceProbe direct() {
         return new ServiceProbe(registrations, call, isChosen, true, through);
+    }
+
+    /**
+     * The same for the instances of an older version, too. If their checks differ, neither is a request that both must answer, so clients only
+     * connect. Empty if that version does not have the service.
+     *
+     * @param older the probes of its {@linkplain #ofChecks checks}
+     */
+    public Optional<ServiceProbe> alsoFor(List<ServiceProbe> older) {
+        return older.stream()
+                .filter(old -> old.lookup().equals(lookup()))
+                .findFirst()
+                .map(old -> new ServiceProbe(
+                        Stream.concat(old.registrations.stream(), registrations.stream())
+                                .toList(),
+                        isChosen || old.call.equals(call) ? call : Call.CONNECTION,
+                        isChosen));
     }
 
     /** Whether it fails whenever a check of this service would. */
@@ -277,6 +295,8 @@ public record ServiceProbe(
 
     private static boolean isSame(ServiceBlock one, ServiceBlock other) {
         return one.job().equals(other.job())
+                && one.group().equals(other.group())
+                && one.name().equals(other.name())
                 && one.origin().pointer().equals(other.origin().pointer());
     }
 

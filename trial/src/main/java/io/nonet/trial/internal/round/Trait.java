@@ -8,6 +8,12 @@ public enum Trait {
     DRAINS,
     /** It rolls out a new version. */
     UPDATES,
+    /** That version is broken on purpose. */
+    BREAKS_RELEASE,
+    /** That version comes from another file. */
+    CHANGES_FILE,
+    /** That file is the old one, which nobody can change any more. */
+    GOES_BACK,
     /** The instances on one client are gone, or cannot be found. */
     HITS_CLIENT,
     /** Nomad would run the client's instances elsewhere. */

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.NomadChanges;
 import io.nonet.jobs.internal.model.JobModel;
@@ -15,6 +16,7 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.disturb.Setup;
+import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.ClusterWatch;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -107,7 +110,15 @@ final class ClusterTrial {
             cluster.timeline()
                     .keepSecret(SecretValues.toHide(
                             options.requests.stream().map(ServiceRequest::body).toList()));
-            List<AdaptedJob> read = read();
+            List<AdaptedJob> all = options.read.orElseGet(() -> read(options.files));
+            List<AdaptedJob> old =
+                    OldVersions.of(
+                                    all,
+                                    options.oldRead.orElseGet(() -> OldVersions.blamed(() -> read(options.oldFiles))))
+                            .stream()
+                            .filter(job -> !isLeftOut(job))
+                            .toList();
+            List<AdaptedJob> read = lasting(all);
             options.requireCachesIn(read);
             TrialJobs jobs = TrialJobs.plan(cluster, read);
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
@@ -120,6 +131,9 @@ final class ClusterTrial {
             plan.skips().stream()
                     .filter(skip -> agenda.take(skip.disturbance()))
                     .forEach(skip -> log.skip(jobs, skip));
+            if (specs(old).equals(specs(read))) {
+                skipRelease(jobs);
+            }
             if (!agenda.has(place::takes) && !options.onlyStarts()) {
                 return Optional.empty();
             }
@@ -128,7 +142,10 @@ final class ClusterTrial {
             Optional<Ending> ending;
             RepeatedWork changes = new NomadChanges(cluster).watch();
             try {
-                ending = run(jobs, probes);
+                if (agenda.has(one -> place.takes(one) && Selection.OF_RELEASE.contains(one))) {
+                    release(old, jobs, probes);
+                }
+                ending = agenda.has(place::takes) || options.onlyStarts() ? run(jobs, probes) : Optional.empty();
             } catch (RuntimeException | AssertionError e) {
                 ending = Optional.of(mishaps.notTheJobsFault(e));
             } finally {
@@ -142,15 +159,25 @@ final class ClusterTrial {
         }
     }
 
-    /** The jobs to run. Those that end by themselves cannot be disturbed. */
-    private List<AdaptedJob> read() {
-        List<AdaptedJob> all = options.read.orElseGet(() -> JobFile.together(options.files).stream()
+    private List<AdaptedJob> read(List<JobFile> files) {
+        return JobFile.together(files).stream()
                 .map(file -> story.step(
                         "read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster))))
-                .toList());
-        List<AdaptedJob> batch = all.stream()
-                .filter(job -> !options.onlyStarts() && JobModel.of(job.spec()).isBatch())
                 .toList();
+    }
+
+    private static List<JobSpec> specs(List<AdaptedJob> jobs) {
+        return jobs.stream().map(AdaptedJob::spec).toList();
+    }
+
+    /** Jobs that end by themselves cannot be disturbed. */
+    private boolean isLeftOut(AdaptedJob job) {
+        return !options.onlyStarts() && JobModel.of(job.spec()).isBatch();
+    }
+
+    /** The jobs to run. */
+    private List<AdaptedJob> lasting(List<AdaptedJob> all) {
+        List<AdaptedJob> batch = all.stream().filter(this::isLeftOut).toList();
         if (batch.size() == all.size()) {
             PlannedJob.requireLongRunning(all.get(0).file(), all.get(0).spec());
         }
@@ -165,7 +192,54 @@ final class ClusterTrial {
         return all.stream().filter(job -> !batch.contains(job)).toList();
     }
 
+    private void skipRelease(TrialJobs jobs) {
+        Selection.OF_RELEASE.stream()
+                .filter(place::takes)
+                .filter(agenda::take)
+                .forEach(one -> log.skip(
+                        jobs,
+                        new TrialPlan.Skip(
+                                one,
+                                options.selection.named().contains(one),
+                                "the old version is the same job as the new one",
+                                Optional.empty())));
+    }
+
+    /** Starts the old versions, rolls out the new ones, and goes back. Removes the jobs if other disturbances follow. */
+    private void release(List<AdaptedJob> old, TrialJobs next, List<ServiceProbe> chosen) {
+        TrialJobs jobs = OldVersions.blamed(() -> TrialJobs.plan(cluster, old)).followedBy(next);
+        List<ServiceProbe> ofOld = ServiceProbe.ofChecks(jobs.groups());
+        List<ServiceProbe> probes = new ArrayList<>();
+        chosen.forEach(probe -> probe.alsoFor(ofOld).ifPresent(ofBoth -> {
+            probes.add(ofBoth);
+            if (!ofBoth.call().equals(probe.call())) {
+                story.warn(
+                        "The two versions check service " + probe.service()
+                                + " differently, so clients only connect to it during the release. Name a request that both answer with --request.");
+            }
+        }));
+        Optional<Ending> failedStart;
+        try {
+            failedStart = run(jobs, probes, rounds -> rounds.release(agenda));
+        } catch (InconclusiveException e) {
+            throw new InconclusiveException(
+                    "The old version does not work, which says nothing about the new one. " + Story.reason(e));
+        }
+        failedStart.ifPresent(ending -> {
+            JobFileException refusal = OldVersions.unusable(ending.reason());
+            throw hadTrouble ? new InconclusiveException(Story.reason(refusal)) : refusal;
+        });
+        if (agenda.has(place::takes)) {
+            jobs.remove();
+        }
+    }
+
     private Optional<Ending> run(TrialJobs jobs, List<ServiceProbe> chosen) {
+        return run(jobs, chosen, rounds -> rounds.run(agenda));
+    }
+
+    /** Starts the jobs and their clients, and has them disturbed. Returns why it did not get that far. */
+    private Optional<Ending> run(TrialJobs jobs, List<ServiceProbe> chosen, Consumer<Rounds> disturb) {
         // Now, so that the heartbeats during the start count.
         Heartbeats heartbeats = new Heartbeats(cluster, story);
         Optional<Ending> failedStart = start(jobs, options.onlyStarts() ? List.of() : chosen);
@@ -224,7 +298,7 @@ final class ClusterTrial {
                 clients.startWrites(timeout);
             }
             clients.keepConnections();
-            new Rounds(options, setup, place, log, mishaps).run(agenda);
+            disturb.accept(new Rounds(options, setup, place, log, mishaps));
         } finally {
             CleanUp.run(story, "stop the clients", clients::close);
         }

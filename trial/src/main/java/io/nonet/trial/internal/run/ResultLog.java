@@ -12,6 +12,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,17 +77,16 @@ final class ResultLog {
     }
 
     /** Takes the verdicts of a round, one for each job. They hold for each of its disturbances. */
-    void add(List<Disturbance> round, List<JobTried> verdicts) {
+    void add(List<Disturbance> round, Impact impact, List<JobTried> verdicts) {
         if (mayPutOff && verdicts.stream().anyMatch(one -> Findings.has(one, Findings.CLUSTER_TROUBLE))) {
             round.forEach(one -> putOff(one, "the host was too busy"));
             return;
         }
-        boolean acceptsOutage = options.limits().maxOutage().isPresent()
-                && verdicts.stream()
-                        .anyMatch(one -> !one.details().orElseThrow().singles().isEmpty());
+        boolean hasSingle = verdicts.stream()
+                .anyMatch(one -> !one.details().orElseThrow().singles().isEmpty());
         for (Disturbance disturbance : round) {
             Optional<JobTried.Conditions> conditions = Optional.of(new JobTried.Conditions(
-                    Disturber.of(disturbance).impact().mayFail(acceptsOutage),
+                    impact.mayFail(hasSingle, options.limits()),
                     shape,
                     run,
                     round.stream()
@@ -106,7 +106,7 @@ final class ResultLog {
         if (mayPutOff && ending.verdict() != Verdict.UNSUPPORTED) {
             putOff(disturbance, ending.reason());
         } else {
-            add(List.of(disturbance), forAll(jobs, disturbance, ending, List.of()));
+            add(List.of(disturbance), Disturber.of(disturbance).impact(), forAll(jobs, disturbance, ending, List.of()));
         }
     }
 

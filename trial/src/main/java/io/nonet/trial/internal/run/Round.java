@@ -63,10 +63,10 @@ final class Round {
     private final Deque<Runnable> toUndo = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
-    Round(Setup setup, List<Disturbance> disturbances, Random random) {
+    Round(Setup setup, List<Disturbance> disturbances, Disturber disturber, Random random) {
         this.setup = setup;
         this.label = label(disturbances);
-        this.disturber = Disturber.of(disturbances);
+        this.disturber = disturber;
         this.impact = disturber.impact();
         this.cluster = setup.cluster();
         this.jobs = setup.jobs();
@@ -98,7 +98,7 @@ final class Round {
      * @throws RuntimeException or an {@link AssertionError} if the cluster or Nonet failed
      */
     RoundRecord run() {
-        Map<Group, List<Disk>> disks = setup.disks().readAndTrace();
+        Map<Group, List<Disk>> disks = switchVersions(setup.disks().readAndTrace());
         List<Allocation> before = jobs.running();
         long relayFailures = setup.clients().relayFailures();
         Stage stage = new Stage(setup, check, random, toUndo);
@@ -125,17 +125,35 @@ final class Round {
                     jobs.all.stream()
                             .map(job -> new JobRecord(
                                     job.id(),
-                                    job.file,
+                                    jobs.otherVersion(job)
+                                            .filter(any -> impact.has(Trait.GOES_BACK))
+                                            .orElse(job)
+                                            .file,
                                     job.substitutes,
                                     jobs.missingServices(job.groups),
                                     stage.notes.findings(job),
                                     Optional.ofNullable(lacking.get(job)),
                                     backAfter.getOrDefault(job, Duration.ZERO),
                                     leftovers.getOrDefault(job, List.of()),
-                                    groups(job, lacking.containsKey(job), before, stage, watch)))
+                                    groups(job, lacking.containsKey(job), before, stage, watch),
+                                    stage.notes.badReleases(job),
+                                    stage.notes.phases(job)))
                             .toList(),
                     watch.timeZero());
         }
+    }
+
+    /** If the round rolls out other files, these describe the jobs from now on. Returns the disks by the groups that count then. */
+    private Map<Group, List<Disk>> switchVersions(Map<Group, List<Disk>> disks) {
+        if (!impact.has(Trait.CHANGES_FILE)) {
+            return disks;
+        }
+        jobs.switchVersions();
+        Map<Group, List<Disk>> switched = new HashMap<>();
+        disks.forEach((old, own) -> jobs.groups().stream()
+                .filter(group -> group.id().equals(old.id()))
+                .forEach(group -> switched.put(group, own)));
+        return switched;
     }
 
     /** Repeats the disturbance until it has hit each group or task, unless a job fails before, or a repeat hits nothing new. */

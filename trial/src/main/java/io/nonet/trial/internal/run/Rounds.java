@@ -10,9 +10,11 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.ShortTimers;
+import io.nonet.trial.internal.disturb.VersionSwitch;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.Dependency;
+import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.verdict.RoundJudge;
@@ -83,6 +85,37 @@ final class Rounds {
         }
     }
 
+    /**
+     * Rolls the new versions out over the old ones that run, and then these again. The way back needs the release, also if that has its
+     * result already.
+     *
+     * @throws InconclusiveException if the old versions do not work
+     */
+    void release(Agenda agenda) {
+        List<Disturbance> wanted =
+                Selection.OF_RELEASE.stream().filter(agenda::take).toList();
+        Optional<Played> release = Optional.empty();
+        for (Disturbance one : Selection.OF_RELEASE) {
+            Consumer<Ending> inVain =
+                    ending -> wanted.stream().filter(one::equals).forEach(own -> log.addInVain(jobs, own, ending));
+            wanted.stream().filter(one::equals).forEach(own -> place.begins(List.of(own)));
+            Optional<Round> round;
+            if (one == Disturbance.RELEASE
+                    || release.filter(played -> RoundJudge.areServing(played.record()))
+                            .isPresent()) {
+                areBack = true;
+                round = prepare(List.of(one), inVain);
+            } else if (release.isPresent()) {
+                round = Optional.of(round(List.of(one), new VersionSwitch(false, Kind.OUTAGE)));
+            } else {
+                inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The release before it has shown nothing."));
+                return;
+            }
+            release = round.flatMap(ready -> play(ready, inVain));
+            release.filter(any -> wanted.contains(one)).ifPresent(played -> add(List.of(one), played));
+        }
+    }
+
     private void runAlone(Disturbance disturbance) {
         Consumer<Ending> inVain = ending -> log.addInVain(jobs, disturbance, ending);
         prepare(List.of(disturbance), inVain).ifPresent(round -> {
@@ -93,7 +126,7 @@ final class Rounds {
                 log.skip(jobs, new TrialPlan.Skip(disturbance, isNamed, because, Optional.empty()));
                 return;
             }
-            play(round, inVain).ifPresent(played -> log.add(List.of(disturbance), played.verdicts()));
+            play(round, inVain).ifPresent(played -> add(List.of(disturbance), played));
             boolean changedValues = round.hasChangedValues();
             areBack &=
                     CleanUp.run(story, "restore the values that " + disturbance.label() + " has changed", round::undo)
@@ -106,7 +139,7 @@ final class Rounds {
         Consumer<Ending> inVain = ending -> story.step("the shared round shows nothing: " + ending.reason(), () -> {});
         Optional<Played> played = prepare(disturbances, inVain).flatMap(round -> play(round, inVain));
         if (played.isPresent() && RoundJudge.areUntouched(played.get().record())) {
-            log.add(disturbances, played.get().verdicts());
+            add(disturbances, played.get());
             return;
         }
         disturbances.forEach(one -> place.passesOver(one, "will be repeated by itself"));
@@ -123,12 +156,21 @@ final class Rounds {
                         + shared.disturbance().replace(",", ", ") + ", but not all at once: " + shared.reason()));
     }
 
+    private Round round(List<Disturbance> disturbances, Disturber disturber) {
+        // The same victims, whichever cluster takes the disturbance.
+        long seed =
+                new SplittableRandom(options.seed + Round.label(disturbances).hashCode()).nextLong();
+        return new Round(setup, disturbances, disturber, new Random(seed));
+    }
+
+    private void add(List<Disturbance> round, Played played) {
+        log.add(round, played.record().impact(), played.verdicts());
+    }
+
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
     private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
         String label = Round.label(disturbances);
-        // The same victims, whichever cluster takes the disturbance.
-        Round round = new Round(
-                setup, disturbances, new Random(new SplittableRandom(options.seed + label.hashCode()).nextLong()));
+        Round round = round(disturbances, Disturber.of(disturbances));
         try {
             story.step("prepare the jobs for " + label, () -> {
                 if (!areBack) {

@@ -13,13 +13,26 @@ import java.util.stream.Stream;
  *
  * @param all in the order in which they run; none if the jobs are only started
  * @param named those that must run. The others were chosen by default or by {@code all}, which mean those that apply
+ * @param hasOldVersion whether the jobs have one, from which they are released
  */
-public record Selection(List<Disturbance> all, Set<Disturbance> named) {
+public record Selection(List<Disturbance> all, Set<Disturbance> named, boolean hasOldVersion) {
+    /** Those that need an old version. They run on one cluster, one after the other. */
+    public static final List<Disturbance> OF_RELEASE = List.of(Disturbance.RELEASE, Disturbance.ROLLBACK);
+
     static final Selection USUAL = parse("");
 
     public Selection {
         all = all.stream().distinct().sorted().toList();
         named = Set.copyOf(named);
+    }
+
+    public Selection(List<Disturbance> all, Set<Disturbance> named) {
+        this(all, named, false);
+    }
+
+    /** The same after the release of the jobs over their old versions, and the way back. */
+    public Selection withRelease() {
+        return new Selection(Stream.concat(OF_RELEASE.stream(), all.stream()).toList(), named, true);
     }
 
     /** Reads the option {@code --against}; see {@link Disturbance#chosen}. */
@@ -37,6 +50,6 @@ public record Selection(List<Disturbance> all, Set<Disturbance> named) {
     }
 
     Selection only(Predicate<Disturbance> which) {
-        return new Selection(all.stream().filter(which).toList(), named);
+        return new Selection(all.stream().filter(which).toList(), named, hasOldVersion);
     }
 }

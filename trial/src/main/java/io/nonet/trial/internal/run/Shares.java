@@ -143,22 +143,33 @@ public final class Shares {
 
     private Stream<List<Disturbance>> rounds(List<Disturbance> disturbances) {
         return disturbances.stream()
-                .map(one -> together.contains(one) ? together : List.of(one))
+                .map(one -> Stream.of(together, Selection.OF_RELEASE)
+                        .filter(some -> some.contains(one))
+                        .findFirst()
+                        .orElse(List.of(one)))
                 .distinct();
     }
 
     private long seconds(List<Disturbance> disturbances) {
         return rounds(disturbances)
-                .mapToLong(round -> secondsOf(Disturber.of(round).impact()))
+                .mapToLong(round -> round.equals(Selection.OF_RELEASE)
+                        // The jobs start once more, and are rolled out twice.
+                        ? 3 * secondsOf(Disturber.of(Disturbance.RELEASE).impact())
+                        : secondsOf(Disturber.of(round).impact()))
                 .sum();
     }
 
     /** With the default timers of Consul and Nomad. */
     private long secondsOf(Impact impact) {
         long toSettle = hasSingle() ? Requests.LATELY.toSeconds() : 0;
+        long update =
+                Math.max(1, groups.stream().mapToLong(Shares::secondsOfUpdate).sum());
+        if (impact.has(Trait.BREAKS_RELEASE)) {
+            // A version that dies late is usually rolled out, and then the old one.
+            return 30L * groups.size() + (impact.kind() == Kind.CRASH ? 2 * update : 0);
+        }
         if (impact.has(Trait.UPDATES)) {
-            return Math.max(
-                    1, groups.stream().mapToLong(Shares::secondsOfUpdate).sum());
+            return update;
         }
         if (impact.has(Trait.DRAINS)) {
             return 8 + toSettle;

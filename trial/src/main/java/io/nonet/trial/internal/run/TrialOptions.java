@@ -28,6 +28,12 @@ public final class TrialOptions {
     public final List<JobFile> files;
     /** The jobs of these files in their order, if they were read before, with the cluster's version of Nomad. */
     public Optional<List<AdaptedJob>> read = Optional.empty();
+    /** The old versions of some of the jobs; {@link #selection} says whether they are released. */
+    public List<JobFile> oldFiles = List.of();
+
+    /** Their jobs, if they were read before. */
+    public Optional<List<AdaptedJob>> oldRead = Optional.empty();
+
     /** The names of the files that were only found in a folder. A batch job among them is left out without harm to the verdict. */
     public Set<String> foundInFolder = Set.of();
 

@@ -46,6 +46,8 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
             Disturber disturber = Disturber.of(one);
             Optional<String> lack = disturber.lackIn(topology);
             lack.map(nodes -> "it needs " + nodes)
+                    .or(() -> Optional.of("no old version was given (--from)")
+                            .filter(any -> Selection.OF_RELEASE.contains(one) && !selection.hasOldVersion()))
                     .or(() -> whyPointless.apply(disturber))
                     .ifPresentOrElse(
                             because -> skips.add(new Skip(one, selection.named().contains(one), because, lack)),

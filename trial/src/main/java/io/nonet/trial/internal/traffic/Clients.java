@@ -83,6 +83,8 @@ public final class Clients implements AutoCloseable {
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
+    private Optional<Edge> edge = Optional.empty();
+
     /** @param isDisturbed whether a disturbance aims at the node of this name */
     public Clients(Cluster cluster, TrialJobs jobs, Predicate<String> isDisturbed) {
         this.cluster = cluster;
@@ -287,6 +289,7 @@ public final class Clients implements AutoCloseable {
         Edge edge = new Story(cluster.timeline())
                 .step("start " + balancer.label(), () -> new Edge(cluster, balancer, tags, namespaces));
         closers.push(edge::close);
+        this.edge = Optional.of(edge);
         Map<ServiceProbe, ServiceProbe> routed = new LinkedHashMap<>();
         probes.forEach(probe -> edge.inFront(probe).ifPresent(inFront -> routed.put(probe, inFront)));
         routed.values().forEach(probe -> atTheEdge.put(probe, edge.target(probe)));
@@ -309,6 +312,17 @@ public final class Clients implements AutoCloseable {
                 .filter(probe -> !routed.containsKey(probe) && Edge.isTagged(balancer, probe))
                 .forEach(probe -> pastTheBalancer.add(probe.service()));
         return probes.stream().map(probe -> routed.getOrDefault(probe, probe)).toList();
+    }
+
+    /** How many requests each address and port has got so far, from the clients or through the balancer. */
+    public Map<String, Long> requestsByAddress() {
+        return Stream.concat(
+                        senders.values().stream()
+                                .flatMap(sender -> sender.requests().stream())
+                                .map(request -> request.target()
+                                        .substring(request.target().indexOf(' ') + 1)),
+                        edge.stream().flatMap(Edge::forwarded))
+                .collect(Collectors.groupingBy(address -> address, Collectors.counting()));
     }
 
     /** The services whose tags have a route in the balancer, and whose requests do not take it. */
@@ -346,9 +360,9 @@ public final class Clients implements AutoCloseable {
     }
 
     private Supplier<List<Target>> listed(ServiceProbe probe) {
-        Target edge = atTheEdge.get(probe);
-        return edge != null
-                ? () -> List.of(edge)
+        Target balancer = atTheEdge.get(probe);
+        return balancer != null
+                ? () -> List.of(balancer)
                 : targets.listed(probe, probe.call().port());
     }
 
@@ -398,7 +412,12 @@ public final class Clients implements AutoCloseable {
     /** Opens a port for each service that has one; returns them by the services' names. */
     public Map<String, InetSocketAddress> forward() {
         Map<String, InetSocketAddress> addresses = new TreeMap<>();
-        for (ServiceProbe probe : ServiceProbe.ofChecks(jobs.groups())) {
+        List<ServiceProbe> others = ServiceProbe.ofChecks(jobs.all.stream()
+                .flatMap(job -> jobs.otherVersion(job).stream())
+                .flatMap(job -> job.groups.stream())
+                .toList());
+        for (ServiceProbe own : ServiceProbe.ofChecks(jobs.groups())) {
+            ServiceProbe probe = own.alsoFor(others).orElse(own);
             ServiceProbe way = senders.keySet().stream()
                             .anyMatch(sent -> sent.isDirect()
                                     && sent.through().isEmpty()

@@ -27,12 +27,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A real Traefik or Fabio beside the cluster, which reads the jobs' own tags. It reaches only the nodes. */
 public final class Edge implements AutoCloseable {
     private static final int FIRST_PORT = 9000;
     private static final String FOLDER = "/etc/edge/";
+    /** Has a line for each request, with the address and port that it was passed to. */
+    private static final String ACCESS_LOG = FOLDER + "access.log";
+
+    private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}:\\d+");
 
     /** The service in Consul whose tags define what other jobs of the real cluster would. */
     private static final String STAND_INS = "nonet-middlewares";
@@ -81,7 +87,9 @@ public final class Edge implements AutoCloseable {
                         "sh",
                         "-c",
                         "cd " + FOLDER + " && haproxy -D -q -f haproxy.cfg && exec "
-                                + (isTraefik ? "traefik --configFile traefik.yaml" : "fabio -cfg fabio.properties")));
+                                + (isTraefik
+                                        ? "traefik --configFile traefik.yaml"
+                                        : "fabio -cfg fabio.properties >" + ACCESS_LOG)));
     }
 
     /**
@@ -163,6 +171,11 @@ public final class Edge implements AutoCloseable {
                 Integer.parseInt(probe.call().port()));
     }
 
+    /** Where it has passed each request so far, as address and port. */
+    Stream<String> forwarded() {
+        return ADDRESS.matcher(container.read(ACCESS_LOG)).results().map(MatchResult::group);
+    }
+
     /** What the tags of this kind name, such as {@code middlewares}. */
     private Stream<String> named(String kind) {
         return settings()
@@ -181,6 +194,13 @@ public final class Edge implements AutoCloseable {
         ObjectNode config = Json.object();
         config.putObject("global").put("checkNewVersion", false);
         config.putObject("log").put("noColor", true);
+        config.putObject("accessLog")
+                .put("filePath", ACCESS_LOG)
+                .put("format", "json")
+                .putObject("fields")
+                .put("defaultMode", "drop")
+                .putObject("names")
+                .put("ServiceAddr", "keep");
         config.putObject("serversTransport").put("insecureSkipVerify", true);
         if (settings()
                 .anyMatch(
@@ -303,6 +323,8 @@ public final class Edge implements AutoCloseable {
                 proxy.strategy = rr
                 ui.addr = 127.0.0.1:9998
                 log.level = WARN
+                log.access.target = stdout
+                log.access.format = $upstream_addr
                 registry.consul.addr = https://%s
                 registry.consul.token = %s
                 registry.consul.tls.cafile = %sca.pem

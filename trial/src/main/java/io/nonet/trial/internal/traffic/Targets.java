@@ -114,7 +114,7 @@ final class Targets {
     }
 
     private Discovery follow(Lookup lookup) {
-        List<ServiceBlock> checked = jobs.groups().stream()
+        List<ServiceBlock> checked = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream())
                 .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
                 .toList();

@@ -34,14 +34,14 @@ public final class CheckJudge {
         }
         boolean mayFail = mayFail(
                 round.impact(),
-                round.limits(),
+                round.acceptedLimits(),
                 round.groups().stream().map(GroupRecord::group).toList());
         return runs.lastError()
                 .filter(any -> round.impact().has(Trait.MAKES_UP_VALUES))
                 .map(error -> List.of(Findings.note(
                         Findings.NOT_SHOWN,
                         "Your check fails with the value that Nonet made up, which may be right: " + error)))
-                .orElseGet(() -> judge(runs.during(), runs.after(), mayFail, round.limits()));
+                .orElseGet(() -> judge(runs.during(), runs.after(), mayFail, round.acceptedLimits()));
     }
 
     /** Whether the check may fail for as long as an outage may last. */

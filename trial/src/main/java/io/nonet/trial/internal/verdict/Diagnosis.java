@@ -4,12 +4,16 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
+import io.nonet.trial.internal.advice.ReleaseAdvice;
+import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +32,11 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
         if (round.impact().has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
             causes.findings.removeIf(cause -> cause.id().equals("task-ended"));
+        }
+        if (release().isPresent()) {
+            // Nonet has made these itself.
+            causes.findings.removeIf(cause ->
+                    Set.of("task-ended", "not-restarted", "check-restart").contains(cause.id()));
         }
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
@@ -50,7 +59,46 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         return causes;
     }
 
-    List<Advice> advice() {
+    private Optional<BadRelease> release() {
+        return job.badReleaseOf(seen.group());
+    }
+
+    /** @param hasFailed whether the job has */
+    List<Advice> advice(boolean hasFailed) {
+        List<Advice> usual = hasFailed ? adviceAfterAFailure() : adviceToASurvivor();
+        return release().map(release -> adviceAfter(release, usual)).orElse(usual);
+    }
+
+    /** Of the usual advice only a gentler stop is left, if old instances were stopped while others served. */
+    private List<Advice> adviceAfter(BadRelease release, List<Advice> usual) {
+        boolean hasLostAll = new ReleaseJudge(round, seen, release).hasLostAll();
+        boolean failedAtCanary = job.findings().stream()
+                        .anyMatch(note -> note.id().equals(Findings.CANARY_USED))
+                && traffic().stream().anyMatch(some -> !some.requests().failed().isEmpty());
+        Duration start = job.phases().stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(wayBack ->
+                        seen.down().map(down -> Duration.ofNanos(Math.max(0, down.last() - wayBack.begin()))))
+                .orElse(Duration.ZERO);
+        return Stream.concat(
+                        ReleaseAdvice.of(
+                                seen.group(),
+                                release,
+                                new ReleaseAdvice.Seen(
+                                        hasLostAll,
+                                        mayHaveTwin(),
+                                        traffic().stream().map(Traffic::probe).toList(),
+                                        failedAtCanary,
+                                        start))
+                                .stream(),
+                        usual.stream()
+                                .filter(any -> release.lost() > 0 && !hasLostAll)
+                                .filter(change ->
+                                        Set.of("shutdown_delay", "kill_timeout").contains(change.stanza())))
+                .toList();
+    }
+
+    private List<Advice> adviceAfterAFailure() {
         List<Advice> all = traffic().isEmpty()
                 ? JobAdvice.forOutage(symptoms(), seen.group())
                 : JobAdvice.of(symptoms(), seen.group());
@@ -69,7 +117,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 .toList();
     }
 
-    List<Advice> adviceToASurvivor() {
+    private List<Advice> adviceToASurvivor() {
         boolean noneFailed = !traffic().isEmpty()
                 && traffic().stream().allMatch(some -> some.requests().failed().isEmpty());
         return noneFailed ? JobAdvice.forSurvivor(round.impact(), seen.group(), instances()) : List.of();

@@ -10,6 +10,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
@@ -56,7 +57,7 @@ public final class RoundJudge {
     private RoundJudge(RoundRecord round, JobRecord job) {
         this.round = round;
         this.job = job;
-        this.limits = round.limits();
+        this.limits = round.acceptedLimits();
         this.impact = round.impact();
         this.traffic = round.traffic().stream()
                 .filter(some -> groups().anyMatch(some.probe()::reaches))
@@ -76,6 +77,13 @@ public final class RoundJudge {
         return round.jobs().stream().allMatch(job -> job.unhealthy().isEmpty())
                 && !hasFailedMidway(round)
                 && !Findings.anyFailure(CheckJudge.findings(round));
+    }
+
+    /** Whether the jobs are healthy and answer, whatever else they did wrong. */
+    public static boolean areServing(RoundRecord round) {
+        return round.jobs().stream().allMatch(job -> job.unhealthy().isEmpty())
+                && answer(round.traffic())
+                && round.check().stream().allMatch(runs -> runs.lastError().isEmpty());
     }
 
     /** Whether the jobs have noticed nothing: no request or check has failed, and nothing has happened to a task. */
@@ -102,7 +110,14 @@ public final class RoundJudge {
         findings.addAll(job.findings());
         job.unhealthy()
                 .ifPresent(words -> findings.add(Findings.failure("unhealthy", "The job did not come back: " + words)));
+        releases().forEach(release -> findings.addAll(release.findings()));
         traffic.forEach(this::judgeRequests);
+        FailedPhases.note(
+                        job.phases(),
+                        traffic.stream()
+                                .flatMap(some -> some.requests().failed().stream())
+                                .toList())
+                .ifPresent(findings::add);
         job.groups().forEach(this::judgeGroup);
         findings.addAll(ofCheck);
         judgeAllocations();
@@ -117,9 +132,9 @@ public final class RoundJudge {
                 findings.addAll(causes.findings);
                 advice.addAll(causes.advice);
             }
-            advice.addAll(hasFailed ? diagnosis.advice() : diagnosis.adviceToASurvivor());
+            advice.addAll(diagnosis.advice(hasFailed));
             Downtime.of(round, seen, lackedAService(seen.group()))
-                    .filter(any -> isSingle(seen.group()))
+                    .filter(any -> round.isSingle(seen.group()) && !impact.has(Trait.BREAKS_RELEASE))
                     .ifPresent(downtime -> {
                         findings.add(downtime.note());
                         advice.addAll(
@@ -138,10 +153,15 @@ public final class RoundJudge {
                 ruling.reason(),
                 requests.stream().map(some -> some.all().size()).reduce(Integer::sum),
                 requests.stream().map(some -> some.failed().size()).reduce(Integer::sum),
-                requests.stream().map(Requests::silence).max(Comparator.naturalOrder()),
+                requests.stream()
+                        .map(Requests::silence)
+                        .max(Comparator.naturalOrder())
+                        .map(computedOutage()::plus),
                 backAfter(),
                 job.leftovers(),
-                advice.stream().distinct().toList(),
+                impact.has(Trait.GOES_BACK)
+                        ? List.of()
+                        : advice.stream().distinct().toList(),
                 Optional.of(new Details(
                         job.id(),
                         job.file(),
@@ -149,9 +169,24 @@ public final class RoundJudge {
                         coverage.notChecked(),
                         findings.stream().distinct().toList(),
                         job.groups().stream()
-                                .filter(seen -> isSingle(seen.group()))
+                                .filter(seen -> round.isSingle(seen.group()))
                                 .map(this::single)
                                 .toList())));
+    }
+
+    private Stream<ReleaseJudge> releases() {
+        return job.groups().stream().flatMap(seen -> releaseOf(seen).stream());
+    }
+
+    private Optional<ReleaseJudge> releaseOf(GroupRecord seen) {
+        return job.badReleaseOf(seen.group()).map(release -> new ReleaseJudge(round, seen, release));
+    }
+
+    private Duration computedOutage() {
+        return releases()
+                .map(ReleaseJudge::computedOutage)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** Nobody expects answers without power, so the outage has a limit only if the user gave one. */
@@ -315,8 +350,9 @@ public final class RoundJudge {
     /** When single instances were down that these groups need, if the user accepts outages. */
     private List<Span> acceptedOutages(List<Group> groups) {
         return round.groups().stream()
-                .filter(needed ->
-                        limits.maxOutage().isPresent() && isSingle(needed.group()) && needs(groups, needed.group()))
+                .filter(needed -> limits.maxOutage().isPresent()
+                        && round.isSingle(needed.group())
+                        && needs(groups, needed.group()))
                 .flatMap(needed -> needed.down().stream())
                 .toList();
     }
@@ -340,13 +376,6 @@ public final class RoundJudge {
         return groups.stream()
                 .flatMap(group -> Reach.from(group, all, Group::looksUp).stream())
                 .anyMatch(between -> between.looksUp(needed));
-    }
-
-    /** Whether nothing stands in for the group's only instance. */
-    private boolean isSingle(Group group) {
-        return group.count() == 1
-                && (group.services().isEmpty()
-                        || group.services().stream().anyMatch(service -> round.instances(service.name()) == 1));
     }
 
     private void judgeGroup(GroupRecord seen) {
@@ -387,7 +416,9 @@ public final class RoundJudge {
         if (!job.substitutes().standIns()) {
             findings.addAll(StopSignal.ignored(round, seen));
         }
-        seen.copies().filter(copies -> !copies.longest().isZero()).ifPresent(copies -> noteCopies(group, copies));
+        seen.copies()
+                .filter(copies -> !copies.longest().isZero() && seen.before().size() <= group.count())
+                .ifPresent(copies -> noteCopies(group, copies));
     }
 
     private void noteCopies(Group group, GroupRecord.Copies copies) {
@@ -460,11 +491,22 @@ public final class RoundJudge {
     private Single single(GroupRecord seen) {
         boolean cameBack =
                 answer(round.trafficOf(seen.group())) && (job.unhealthy().isEmpty() || seen.hasHealthy());
-        return new Single(seen.group().name(), round.downFor(seen), cameBack, new GroupData(round, seen).isKept());
+        Optional<ReleaseJudge> release = releaseOf(seen);
+        return new Single(
+                seen.group().name(),
+                round.downFor(seen)
+                        .plus(release.map(ReleaseJudge::computedOutage).orElse(Duration.ZERO)),
+                cameBack && release.map(ReleaseJudge::comesBack).orElse(true),
+                new GroupData(round, seen).isKept());
     }
 
     private Optional<Duration> backAfter() {
-        return Optional.of(job.backAfter()).filter(any -> job.unhealthy().isEmpty() && answer(traffic));
+        // What Nonet has brought back after a bad release would not be back.
+        List<BadRelease> harmful =
+                job.badReleases().stream().filter(release -> release.lost() > 0).toList();
+        return Optional.of(harmful.stream().map(BadRelease::computed).reduce(job.backAfter(), Duration::plus))
+                .filter(any -> harmful.stream().allMatch(release -> release.outcome() == BadRelease.Outcome.REVERTED))
+                .filter(any -> job.unhealthy().isEmpty() && answer(traffic));
     }
 
     private static boolean answer(List<Traffic> traffic) {

@@ -34,6 +34,12 @@ class SharesTest {
     }
 
     @Test
+    void theWayBackStaysWithItsRelease() {
+        assertThat(new Shares(Selection.USUAL.withRelease(), NINE, job(3, "exec", 100), true).among(8))
+                .contains(Selection.OF_RELEASE);
+    }
+
+    @Test
     void noClusterIsLaunchedForNothing() {
         assertThat(usual(NINE, 3, 100).among(8)).hasSize(5);
         assertThat(new Shares(Selection.parse("lost-vault,changed-key"), NINE, job(3, "exec", 100), true).among(3))

@@ -36,6 +36,9 @@ class TrialPlanTest {
         assertThat(TrialPlan.of(Selection.parse("all"), NINE, PLAIN).skips())
                 .map(skip -> skip.disturbance().label())
                 .containsExactlyInAnyOrder(
+                        "release",
+                        "rollback",
+                        "unhealthy-release",
                         "lost-datacenter",
                         "slow-dependency",
                         "lost-dependency",

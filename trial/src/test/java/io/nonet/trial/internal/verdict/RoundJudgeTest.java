@@ -140,7 +140,9 @@ class RoundJudgeTest {
                         Optional.empty(),
                         Duration.ZERO,
                         List.of(),
-                        groups)),
+                        groups,
+                        List.of(),
+                        List.of())),
                 Optional.empty());
     }
 }

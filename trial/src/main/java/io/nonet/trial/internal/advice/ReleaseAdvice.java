@@ -1,0 +1,206 @@
+package io.nonet.trial.internal.advice;
+
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.BadRelease.Defect;
+import io.nonet.trial.internal.round.BadRelease.Outcome;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What to change so that a bad release of a group does less harm. */
+public final class ReleaseAdvice {
+    /** Longer than a dying version lives, by more than a check usually needs to pass. */
+    private static final Duration MIN_HEALTHY_TIME = BadRelease.LIFETIME.plusSeconds(10);
+
+    private final Group group;
+    private final BadRelease release;
+    private final Strategy update;
+    private final List<Advice> advice = new ArrayList<>();
+
+    /**
+     * What was seen besides the release.
+     *
+     * @param hasLostAll whether no old instance was left
+     * @param mayHaveTwin whether one more instance would do no harm
+     * @param probes those that reach the group
+     * @param failedAtCanary whether a canary got requests, and some failed
+     * @param start how long the old version needed to be back
+     */
+    public record Seen(
+            boolean hasLostAll,
+            boolean mayHaveTwin,
+            List<ServiceProbe> probes,
+            boolean failedAtCanary,
+            Duration start) {}
+
+    private ReleaseAdvice(Group group, BadRelease release) {
+        this.group = group;
+        this.release = release;
+        this.update = group.block().update();
+    }
+
+    /** Nothing for a system job that has no deployments: no line makes Nomad look at its health. */
+    public static List<Advice> of(Group group, BadRelease release, Seen seen) {
+        ReleaseAdvice all = new ReleaseAdvice(group, release);
+        if (!group.isSystem() || VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(group.nomad())) {
+            all.toNotice(seen);
+            all.toKeepInstances(seen);
+            all.toGoBack(seen);
+            all.toHideCanaries(seen);
+        }
+        return List.copyOf(all.advice);
+    }
+
+    private void toNotice(Seen seen) {
+        if (release.outcome() != Outcome.ACCEPTED) {
+            return;
+        }
+        if (release.defect() == Defect.DIES) {
+            boolean lacksTime =
+                    update.healthyDeadline().orElse(Group.HEALTHY_DEADLINE).compareTo(MIN_HEALTHY_TIME.multipliedBy(2))
+                            < 0;
+            inUpdate(
+                    "min_healthy_time",
+                    "Watch each new instance for longer than your bad releases usually live. This one was called healthy before it died. Each step of a rollout takes that much longer.",
+                    "min_healthy_time" + (lacksTime ? "  = " : " = ") + "\"" + MIN_HEALTHY_TIME.toSeconds() + "s\""
+                            + (lacksTime ? "\n" + deadlines(2) : ""));
+        }
+        if (release.defect() == Defect.NEVER_PASSES && !group.awaitsChecks()) {
+            if (update.healthCheck().equals(Optional.of("task_states"))) {
+                inUpdate(
+                        "health_check",
+                        "Let a deployment wait for the checks. Nomad took an instance for healthy because its task ran.",
+                        "health_check = \"checks\"");
+            }
+            if (group.services().stream().allMatch(service -> service.checks().isEmpty())) {
+                seen.probes().stream().findFirst().ifPresent(this::check);
+            }
+        }
+    }
+
+    private void check(ServiceProbe probe) {
+        String request = probe.speaksHttp()
+                        && probe.through().isEmpty()
+                        && probe.call().method().equals("GET")
+                ? "type     = \"http\"\npath     = \"" + probe.call().path().replaceFirst("[?\"\\\\$%].*", "") + "\""
+                : "type     = \"tcp\"";
+        inService(
+                probe,
+                "check",
+                "Add a check. Without one, Nomad takes any instance that runs for healthy.",
+                "check {\n" + (request + "\ninterval = \"2s\"\ntimeout  = \"1s\"").indent(2) + "}");
+    }
+
+    private void toKeepInstances(Seen seen) {
+        int atOnce = update.maxParallel().orElse(1);
+        if (!seen.hasLostAll() || update.canary().orElse(0) > 0) {
+            return;
+        }
+        if (atOnce == 0 || (atOnce > 1 && atOnce >= group.count())) {
+            inUpdate(
+                    "max_parallel",
+                    "Replace one instance at a time. Nomad stopped all of them before it had seen a new one.",
+                    "max_parallel = 1");
+        }
+        if (seen.mayHaveTwin() && !group.isSystem()) {
+            inUpdate(
+                    "canary",
+                    "Start a canary first. Then Nomad stops no old instance for a version that does not get healthy.",
+                    "canary       = 1\nauto_promote = true");
+        }
+    }
+
+    private void toGoBack(Seen seen) {
+        if (release.lost() > 0 && !group.revertsByItself()) {
+            inUpdate(
+                    "auto_revert",
+                    "Let Nomad go back to the old version when it gives a new one up. Else the instances that it has stopped stay missing.",
+                    "auto_revert = true");
+        }
+        long healthy = seen.start()
+                        .multipliedBy(2)
+                        .plus(update.minHealthyTime().orElse(Duration.ZERO))
+                        .toMinutes()
+                + 1;
+        if (seen.hasLostAll()
+                && release.outcome() != Outcome.ACCEPTED
+                && release.after().toMinutes() > progressMinutes(healthy)) {
+            inUpdate(
+                    "progress_deadline",
+                    "Let Nomad give up sooner, since the group is down until then. Leave time for your image to be pulled.",
+                    deadlines(healthy));
+        }
+    }
+
+    private String deadlines(long healthyMinutes) {
+        return "healthy_deadline  = \"%dm\"\nprogress_deadline = \"%dm\""
+                .formatted(healthyMinutes, progressMinutes(healthyMinutes));
+    }
+
+    /** Nomad refuses one that is not above the {@code healthy_deadline} and each {@code kill_timeout}. */
+    private long progressMinutes(long healthyMinutes) {
+        return group.block().tasks().stream()
+                        .mapToLong(task -> task.killTimeout().toMinutes())
+                        .reduce(healthyMinutes, Math::max)
+                + 1;
+    }
+
+    private void toHideCanaries(Seen seen) {
+        seen.probes().stream().filter(any -> seen.failedAtCanary()).forEach(probe -> probe.through()
+                .ifPresent(balancer -> inService(
+                        probe,
+                        "canary_tags",
+                        "Give canaries tags without the users' route. " + balancer.label()
+                                + " sent users' requests to a broken one.",
+                        "canary_tags = [\"" + canaryTag(balancer, probe) + "\"]")));
+    }
+
+    /** Traefik reads the tags of all instances together, so {@code traefik.enable=false} would take the whole service off. */
+    private static String canaryTag(Balancer balancer, ServiceProbe probe) {
+        return balancer == Balancer.TRAEFIK
+                ? "traefik." + (probe.lookup().inNomad() ? "nomad" : "consulcatalog") + ".canary=true"
+                : "canary";
+    }
+
+    private void inUpdate(String stanza, String why, String lines) {
+        add(
+                stanza,
+                why
+                        + Phrases.line(
+                                update.isGiven()
+                                        ? update.origin()
+                                        : group.block().origin()),
+                block("update", lines));
+    }
+
+    private void inService(ServiceProbe probe, String stanza, String why, String lines) {
+        ServiceBlock service = group.services().stream()
+                .filter(own -> own.name().equals(probe.service()))
+                .findFirst()
+                .orElseThrow();
+        String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
+        add(
+                stanza,
+                why + Phrases.line(service.origin()),
+                service.task()
+                        .map(task -> block("task \"" + task + "\"", block))
+                        .orElse(block));
+    }
+
+    private void add(String stanza, String why, String lines) {
+        advice.add(new Advice(stanza, why, block("group \"" + group.name() + "\"", lines)));
+    }
+
+    private static String block(String head, String lines) {
+        return head + " {\n" + lines.indent(2).replaceAll("(?m)^ +$", "") + "}";
+    }
+}

@@ -1,0 +1,87 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Deployment;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Counts the requests that the canaries of one deployment get before their promotion. Make it before the job is submitted. */
+final class Canaries {
+    private final Stage stage;
+    private final TrialJob job;
+    private final Map<String, Long> before;
+    private boolean isCounted;
+
+    Canaries(Stage stage, TrialJob job) {
+        this.stage = stage;
+        this.job = job;
+        this.before = stage.setup.clients().requestsByAddress();
+    }
+
+    /** Counts once they are promoted. Returns whether this is the first look that shows it. */
+    boolean seesPromotion(Deployment deployment) {
+        boolean isNews = !isCounted && deployment.groups().values().stream().anyMatch(Deployment.Group::promoted);
+        if (isNews) {
+            count(deployment);
+        }
+        return isNews;
+    }
+
+    /** Makes a note for each group that has canaries and gets requests, unless it has done so before. */
+    void count(Deployment deployment) {
+        if (isCounted) {
+            return;
+        }
+        Map<String, Long> now = stage.setup.clients().requestsByAddress();
+        for (Group group : job.groups) {
+            List<String> canaries = Optional.ofNullable(deployment.groups().get(group.name()))
+                    .map(Deployment.Group::placedCanaries)
+                    .orElse(List.of());
+            List<ServiceProbe> probes = stage.setup.clients().probes().stream()
+                    .filter(probe -> probe.reaches(group))
+                    .toList();
+            if (!canaries.isEmpty() && !probes.isEmpty()) {
+                note(
+                        group,
+                        canaries.size(),
+                        probes,
+                        canaries.stream()
+                                .flatMap(this::addresses)
+                                .distinct()
+                                .mapToLong(address -> now.getOrDefault(address, 0L) - before.getOrDefault(address, 0L))
+                                .sum());
+            }
+        }
+        isCounted = true;
+    }
+
+    private Stream<String> addresses(String allocation) {
+        var allocations = job.running.nomad().allocations();
+        return allocations.read(allocation).stream().flatMap(found -> allocations.ports(allocation).values().stream()
+                .map(port -> stage.cluster.machine(found.nodeName()).address() + ":" + port));
+    }
+
+    private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {
+        String way = probes.stream()
+                .flatMap(probe -> probe.through().stream())
+                .findFirst()
+                .map(Balancer::label)
+                .map(" through "::concat)
+                .orElse(" from clients that ask any healthy instance");
+        stage.notes.found(
+                job,
+                Findings.note(
+                        requests == 0 ? "canary-unused" : Findings.CANARY_USED,
+                        "Before any promotion, the " + (canaries == 1 ? "canary" : canaries + " canaries") + " of "
+                                + group + " got "
+                                + (requests == 0 ? "no request" : Phrases.count(requests, "request")) + way
+                                + "."));
+    }
+}

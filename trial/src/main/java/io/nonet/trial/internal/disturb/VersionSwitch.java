@@ -1,0 +1,212 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.JobPlan;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobChanges;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.JobTimes;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phase;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Rolls out the other version of one job after the other: the new one over the old, or the old one again.
+ *
+ * @param kind {@link Kind#OUTAGE} if the version that runs does not work, so that the other only has to come back
+ */
+public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
+    @Override
+    public Impact impact() {
+        return isRelease
+                ? Impact.of(kind, Trait.UPDATES, Trait.CHANGES_FILE)
+                : Impact.of(kind, Trait.UPDATES, Trait.CHANGES_FILE, Trait.GOES_BACK);
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        for (TrialJob job : stage.jobs.all) {
+            TrialJob other = stage.jobs.otherVersion(job).orElseThrow();
+            // Nobody would go on with a release of which one part has failed.
+            if (!other.spec().equals(job.spec()) && !(isRelease && stage.notes.isHopeless())) {
+                rollOut(stage, job);
+                noteAbruptStops(stage, other, job);
+                if (isRelease) {
+                    noteLostAddresses(stage, other, job);
+                }
+            }
+        }
+    }
+
+    private void rollOut(Stage stage, TrialJob job) {
+        String which = isRelease ? "new" : "old";
+        Canaries canaries = new Canaries(stage, job);
+        long begin = now(stage);
+        JobUpdate update =
+                isRelease ? release(stage, job) : JobUpdate.submit(stage, job, job.spec(), "the old version");
+        Duration each = Collections.max(List.of(update.limitOfOne(), new JobTimes(job.spec()).startLimit()));
+        stage.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
+        Map<String, Long> unhealthySince = new HashMap<>();
+        Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {
+            if (update.deployment().filter(canaries::seesPromotion).isPresent()) {
+                stage.notes.begins(job, new Phase("while the canaries ran", begin));
+                begin(stage, job, "after their promotion");
+            }
+            return neverHealthy(stage, job, update, each, unhealthySince);
+        });
+        update.deployment().ifPresent(canaries::count);
+        if (stage.notes.phases(job).isEmpty()) {
+            stage.notes.begins(job, new Phase("during the rollout", begin));
+        }
+        if (update.wasPromotedByHand()) {
+            stage.notes.found(
+                    job,
+                    Findings.note(
+                            "promoted",
+                            "Nonet promoted the canaries as soon as they were healthy, since the file leaves that to an operator."));
+        }
+        problem.ifPresentOrElse(
+                words -> {
+                    stage.notes.found(job, Findings.failure("stuck-update", words + whatFollows(job, update)));
+                    stage.notes.givesUp();
+                },
+                () -> begin(stage, job, "when all instances had the " + which + " version"));
+    }
+
+    /** Submits the new version, and notes what that changes. */
+    private static JobUpdate release(Stage stage, TrialJob job) {
+        JobSpec before = JobUpdate.registered(job);
+        JobPlan plan = job.running.nomad().jobs().plan(job.spec());
+        JobUpdate update = JobUpdate.submit(stage, job, job.spec(), "the new version");
+        List<String> changes = JobChanges.between(before, JobUpdate.registered(job));
+        if (changes.isEmpty()) {
+            stage.notes.notShown(
+                    job, "its two files differ only in what Nomad takes for granted, so nothing was rolled out");
+        } else {
+            stage.notes.found(job, Findings.note("plan", PlanWords.of(changes, plan)));
+        }
+        return update;
+    }
+
+    private static void begin(Stage stage, TrialJob job, String phase) {
+        stage.notes.begins(job, new Phase(phase, now(stage)));
+    }
+
+    private static long now(Stage stage) {
+        return stage.cluster.timeline().nanos();
+    }
+
+    /** Words once an instance of this version has failed, or has not been healthy for this long. */
+    private Optional<String> neverHealthy(
+            Stage stage, TrialJob job, JobUpdate update, Duration limit, Map<String, Long> unhealthySince) {
+        for (AllocationHealth health : job.running.health()) {
+            Allocation allocation = health.allocation();
+            if (update.runs(allocation) && allocation.desiredStatus().equals("run") && !health.isHealthy()) {
+                Duration time = stage.cluster
+                        .timeline()
+                        .since(unhealthySince.computeIfAbsent(allocation.id(), any -> now(stage)));
+                Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
+                if (allocation.isEnded()
+                        || time.compareTo(limit) > 0
+                        || (verdict != null && Boolean.FALSE.equals(verdict.healthy()))) {
+                    return Optional.of("The " + (isRelease ? "new" : "old") + " version does not get healthy: "
+                            + Phrases.name(allocation)
+                            + (allocation.isEnded() ? " has failed" : " is not after " + Phrases.time(time)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What Nomad would do about a release that is stuck. */
+    private String whatFollows(TrialJob job, JobUpdate update) {
+        if (!isRelease
+                || update.deployment()
+                        .filter(found -> found.status().equals("running"))
+                        .isEmpty()) {
+            return ".";
+        }
+        Duration deadline = Collections.min(
+                job.groups.stream().map(Group::deploymentDeadline).toList());
+        return ". By its file, Nomad would give it up after " + Phrases.time(deadline) + " without progress, and "
+                + (job.groups.stream().anyMatch(Group::revertsByItself)
+                        ? "go back by itself (auto_revert)"
+                        : "not go back by itself")
+                + ". Nonet did not wait for that.";
+    }
+
+    /** An instance stops as its own version says, whatever the one that replaces it says. */
+    private void noteAbruptStops(Stage stage, TrialJob stopped, TrialJob job) {
+        stopped.groups.stream()
+                .filter(group -> !group.block().delaysShutdown() && group.count() > 1)
+                .filter(group -> job.groups.stream()
+                        .anyMatch(own ->
+                                own.id().equals(group.id()) && own.block().delaysShutdown()))
+                .filter(group -> stage.setup.requestsSince(stage.begin).stream()
+                        .anyMatch(some ->
+                                some.probe().reaches(group) && !some.failed().isEmpty()))
+                .forEach(
+                        group -> stage.notes.found(
+                                job,
+                                Findings.note(
+                                        "stopped-without-delay",
+                                        "The " + (isRelease ? "old" : "new") + " version of " + group
+                                                + " has no shutdown_delay, and its instances stop as it says. That of the other version helps only once it runs.")));
+    }
+
+    /** Nonet's clients follow a service to any port, and ask only what both versions have. Other clients do neither. */
+    private static void noteLostAddresses(Stage stage, TrialJob old, TrialJob job) {
+        List<Group> chosen = old.groups.stream()
+                .filter(group -> stage.setup.service().map(group::provides).orElse(true))
+                .toList();
+        List<Integer> kept =
+                staticPorts(stage.jobs.groups()).map(PortBlock::number).toList();
+        staticPorts(chosen)
+                .filter(port -> !kept.contains(port.number()))
+                .forEach(
+                        port -> stage.notes.found(
+                                job,
+                                Findings.failure(
+                                        "changed-port",
+                                        "The new version no longer has the static port " + port.number() + " ("
+                                                + port.label()
+                                                + "). Clients that know that number lose the service; keep the port until they have moved.")));
+        List<ServiceProbe> now = ServiceProbe.ofChecks(stage.jobs.groups());
+        ServiceProbe.ofChecks(chosen).stream()
+                .filter(probe -> probe.alsoFor(now).isEmpty())
+                .filter(probe ->
+                        stage.setup.service().map(probe.service()::equals).orElse(true))
+                .forEach(probe -> stage.notes.found(
+                        job,
+                        Findings.failure(
+                                "removed-service",
+                                "The new version no longer has the service "
+                                        + probe.lookup().service() + " in "
+                                        + probe.lookup().provider()
+                                        + ". Clients that look it up find nothing; keep it until they have moved.")));
+    }
+
+    private static Stream<PortBlock> staticPorts(List<Group> groups) {
+        return groups.stream().flatMap(group -> group.block().ports().stream()).filter(PortBlock::isStatic);
+    }
+}
