@@ -3,6 +3,7 @@ package io.nonet.cli;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.TemporaryFolder;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.use.ClusterStatus;
@@ -14,11 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 
@@ -60,26 +57,16 @@ final class WarmUpCommand extends CliCommand {
                 .build();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Terminal quiet = new Terminal(nowhere, nowhere, true, true);
-        Path folder = Files.createTempDirectory("nonet-");
-        CliContext inFolder = new CliContext(quiet, context.clock(), folder, context.environment(), context.engine());
+        TemporaryFolder folder = new TemporaryFolder("nonet-");
+        CliContext inFolder =
+                new CliContext(quiet, context.clock(), folder.path, context.environment(), context.engine());
         try {
             Launch.onDocker(inFolder, topology, LIFETIME, LIMIT, Keep.NEVER, "nonet warm-up")
                     .run(status -> status.lines(context.clock().instant(), false));
             ClusterStatus.of(inFolder, topology.name());
         } finally {
-            try {
+            try (folder) {
                 inFolder.launcher(engine).destroy(topology.name());
-            } finally {
-                delete(folder);
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            // In reverse order, so that a folder comes after its files.
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
             }
         }
     }

@@ -17,11 +17,13 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.trial.internal.run.OldVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -107,14 +109,12 @@ public final class JobCluster extends CommandOptions {
      */
     public FittedCluster choose(
             CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
-        boolean choosesClients = options.leavesClientsOpen(context);
         List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
         List<AdaptedJob> running = running(jobs, withBatchJobs);
         if (running.isEmpty()) {
             PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
         }
-        FittedCluster fitted =
-                choosesClients ? fit(context, options, base).apply(running) : ClusterFit.complete(base, running);
+        FittedCluster fitted = fitOrComplete(context, options, base).apply(running);
         if (!fitted.unmet().isEmpty()) {
             String refusal = running.size() == 1
                     ? running.get(0).refusal(fitted.unmet()).getMessage()
@@ -131,6 +131,33 @@ public final class JobCluster extends CommandOptions {
         save(context, fitted.topology(), files.get(0).name());
         context.buildNonDefaultImages(shown.topology());
         return shown;
+    }
+
+    /**
+     * The jobs to choose a cluster for. Old versions never run beside the new ones, so they count only if they need something more.
+     *
+     * @throws JobFileException if an old version cannot run
+     */
+    public List<AdaptedJob> withOldVersions(
+            CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, List<AdaptedJob> old) {
+        Function<List<AdaptedJob>, FittedCluster> fit = fitOrComplete(context, options, base);
+        Topology ofNew = fit.apply(running(jobs, false)).topology();
+        FittedCluster ofOld = fit.apply(running(old, false));
+        if (!ofOld.unmet().isEmpty()) {
+            throw OldVersions.unusable(withoutSecrets(
+                    old.stream().map(AdaptedJob::file).toList(),
+                    "It cannot run:\n  - " + String.join("\n  - ", ofOld.unmet())));
+        }
+        return ofOld.topology().equals(ofNew)
+                ? jobs
+                : Stream.concat(jobs.stream(), old.stream()).toList();
+    }
+
+    private Function<List<AdaptedJob>, FittedCluster> fitOrComplete(
+            CliContext context, TopologyOptions options, Topology base) {
+        return options.leavesClientsOpen(context)
+                ? fit(context, options, base)
+                : jobs -> ClusterFit.complete(base, jobs);
     }
 
     private static AdaptedJob read(JobFile file, Machine machine, Topology base) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The clusters of a trial.
@@ -47,9 +48,13 @@ record TrialLayout(
         Shares shares = new Shares(trial.selection, topology, jobs, trial.check.isEmpty());
         trial.together = shares.together();
         int clusters = wanted.orElseGet(() -> shares.among(2).size() == 1 ? 1 : borne(context, trial, shares, jobs));
+        List<JobSpec> ofAllVersions = Stream.concat(
+                        jobs.stream(), trial.oldRead.orElse(List.of()).stream().map(AdaptedJob::spec))
+                .toList();
         return new TrialLayout(
                 shares.among(clusters),
-                share -> mayShrink && trial.check.isEmpty() ? Shapes.smallest(topology, jobs, share) : topology,
+                share ->
+                        mayShrink && trial.check.isEmpty() ? Shapes.smallest(topology, ofAllVersions, share) : topology,
                 Optional.empty());
     }
 

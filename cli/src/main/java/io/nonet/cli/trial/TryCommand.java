@@ -24,6 +24,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.TrialOptions;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ./nonet try web.nomad",
             "  ./nonet try web.nomad api.nomad --against drained-client,rolling-update",
+            "  ./nonet try web.nomad --from HEAD~1",
             "  ./nonet try web.nomad --fix | git apply",
             "  ./nonet try --dry-run jobs/",
             "  nomad job inspect web | ./nonet try - --stand-ins",
@@ -83,6 +85,14 @@ public final class TryCommand extends CliCommand {
                             + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
                             + " lost-nomad-leader.")
     private String against = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "OLD",
+            description =
+                    "The old version: a job file, a folder, or a Git revision of the same files. Also runs that, deploys the new"
+                            + " version under requests and writes, and goes back. With --against release it does only that.")
+    private @Nullable String from;
 
     @Option(
             names = "--request",
@@ -177,7 +187,7 @@ public final class TryCommand extends CliCommand {
     @Override
     protected void arrangeHelp(CommandLine line) {
         new HelpGroups()
-                .add("For a first run", "--against --stand-ins --var --var-file --max-outage --dry-run --help")
+                .add("For a first run", "--against --from --stand-ins --var --var-file --max-outage --dry-run --help")
                 .add("Mending the files", "--fix --write")
                 .add(
                         "What clients ask, and what counts",
@@ -198,7 +208,7 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        Selection selection = Selection.parse(against);
+        Selection selection = selection();
         fix.requireUsable(selection, files);
         if (settings.hasStandIns()) {
             options.goOffline();
@@ -212,16 +222,38 @@ public final class TryCommand extends CliCommand {
         List<JobFile> jobs = paths.stream()
                 .map(file -> settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
                 .toList();
-        if (fix.isAsked()) {
-            return new FixRunner(
-                            context,
-                            jobs,
-                            fix.writes(),
-                            settings.cluster(),
-                            (copies, some) -> run(trial(paths, copies, some), seed))
-                    .run(selection, Optional.of(files.get(0).toString()).filter(any -> json));
+        try (OldFiles oldFiles = new OldFiles()) {
+            List<JobFile> old =
+                    from == null ? List.of() : oldFiles.read(context.workingDirectory(), from, jobs, settings::applyTo);
+            if (fix.isAsked()) {
+                return new FixRunner(
+                                context,
+                                jobs,
+                                fix.writes(),
+                                settings.cluster(),
+                                (copies, some) -> run(trial(paths, copies, old, some), seed))
+                        .run(selection, Optional.of(files.get(0).toString()).filter(any -> json));
+            }
+            return finish(run(trial(paths, jobs, old, selection), seed));
         }
-        return finish(run(trial(paths, jobs, selection), seed));
+    }
+
+    private Selection selection() {
+        Selection selection = Selection.parse(against);
+        if (from == null) {
+            Selection.OF_RELEASE.stream()
+                    .filter(selection.named()::contains)
+                    .findFirst()
+                    .ifPresent(one -> {
+                        throw wrong("--against " + one.label() + ": expected with --from, which names the old version");
+                    });
+            return selection;
+        }
+        if (dryRun || selection.all().isEmpty()) {
+            throw wrong("--from: expected without " + (dryRun ? "--dry-run" : "--against none")
+                    + ", which deploys nothing over it. For the release alone, use --against release");
+        }
+        return selection.withRelease();
     }
 
     private TrialOutcome run(TrialOptions trial, long seed) {
@@ -281,7 +313,15 @@ public final class TryCommand extends CliCommand {
         List<AdaptedJob> jobs = jobCluster.read(context, options, base, trial.files, trial.onlyStarts());
         trial.read = Optional.of(jobs);
         trial.requireCachesIn(jobs);
-        return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
+        List<AdaptedJob> old = trial.oldFiles.isEmpty()
+                ? List.of()
+                : OldVersions.blamed(() -> jobCluster.read(context, options, base, trial.oldFiles, false));
+        trial.oldRead = Optional.of(old);
+        if (OldVersions.of(jobs, old).equals(jobs)) {
+            return jobCluster.choose(context, options, base, jobs, trial.onlyStarts());
+        }
+        return jobCluster.choose(
+                context, options, base, jobCluster.withOldVersions(context, options, base, jobs, old), false);
     }
 
     /** Prints what a person waits for. With {@code --fix} there are several trials, of which it tells itself. */
@@ -311,14 +351,16 @@ public final class TryCommand extends CliCommand {
         return trial.exitCode();
     }
 
-    private TrialOptions trial(List<Path> paths, List<JobFile> jobs, Selection selection) {
+    private TrialOptions trial(List<Path> paths, List<JobFile> jobs, List<JobFile> old, Selection selection) {
         TrialOptions trial = new TrialOptions(jobs);
         trial.foundInFolder = paths.stream()
                 .filter(path ->
                         files.stream().map(context.workingDirectory()::resolve).noneMatch(path::equals))
                 .map(Path::toString)
                 .collect(Collectors.toSet());
-        trial.selection = selection;
+        boolean releases = !old.isEmpty() && selection.all().stream().anyMatch(Selection.OF_RELEASE::contains);
+        trial.selection = releases ? selection.withRelease() : selection;
+        trial.oldFiles = releases ? old : List.of();
         caches.forEach(trial::cache);
         trial.writes = !noWrites;
         requests.forEach(text -> trial.requests.add(request(text)));
@@ -397,6 +439,11 @@ public final class TryCommand extends CliCommand {
         BiConsumer<String, Object> add = (option, value) -> words.addAll(List.of(option, value.toString()));
         add.accept("--seed", seed);
         Optional.of(against).filter(list -> !list.isEmpty()).ifPresent(list -> add.accept("--against", list));
+        Optional.ofNullable(from)
+                .map(name -> Files.exists(context.workingDirectory().resolve(name))
+                        ? context.workingDirectory().resolve(name)
+                        : name)
+                .ifPresent(old -> add.accept("--from", old));
         requests.forEach(request -> add.accept("--request", ServiceRequest.parse(request)));
         Optional.ofNullable(requestTimeout).ifPresent(time -> add.accept("--request-timeout", word(time)));
         Optional.ofNullable(service).ifPresent(name -> add.accept("--service", name));
