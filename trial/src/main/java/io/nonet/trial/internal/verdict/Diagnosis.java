@@ -69,7 +69,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         return release().map(release -> adviceAfter(release, usual)).orElse(usual);
     }
 
-    /** Of the usual advice only a gentler stop is left, if old instances were stopped while others served. */
+    /** Of the usual advice only that for a gentle handover is left, if old instances were replaced while others served. */
     private List<Advice> adviceAfter(BadRelease release, List<Advice> usual) {
         boolean hasLostAll = new ReleaseJudge(round, seen, release).hasLostAll();
         boolean failedAtCanary = job.findings().stream()
@@ -93,8 +93,8 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                                 .stream(),
                         usual.stream()
                                 .filter(any -> release.lost() > 0 && !hasLostAll)
-                                .filter(change ->
-                                        Set.of("shutdown_delay", "kill_timeout").contains(change.stanza())))
+                                .filter(change -> Set.of("shutdown_delay", "kill_timeout", "check")
+                                        .contains(change.stanza())))
                 .toList();
     }
 
