@@ -8,7 +8,8 @@ import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.file.YamlReader.Value;
+import io.nonet.topology.file.internal.YamlReader;
+import io.nonet.topology.file.internal.YamlReader.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class TopologyFile {
     private final List<Runnable> counts = new ArrayList<>();
 
     private TopologyFile(String file, String text) {
-        yaml = new YamlReader(file, text);
+        yaml = new YamlReader(text, (line, column, broken) -> new TopologyFileException(file, line, column, broken));
         groups = new GroupsReader(yaml);
     }
 
@@ -118,7 +119,10 @@ public final class TopologyFile {
         keys.put("connect", yaml.truth(builder::connect));
         keys.put("vault", yaml.truth(builder::vault));
         keys.put("client-disks", yaml.truth(builder::clientDisks));
-        yaml.document(keys);
+        // nonet try reads these.
+        keys.put("defaults", yaml.anything());
+        keys.put("jobs", yaml.anything());
+        yaml.document(yaml.mapping(keys));
         try {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);

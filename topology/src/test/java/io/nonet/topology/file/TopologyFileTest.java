@@ -349,8 +349,14 @@ class TopologyFileTest {
     }
 
     @Test
-    void refusesTextsOf100001Characters() {
-        assertRefused("#".repeat(100_001), "1:1", "YAML: expected at most 100000 characters, found 100001");
+    void passesOverTheJobsOfARepository() {
+        assertThat(parse("jobs: {web: {files: [a, b], var: {x: {env: X}}}}\ndefaults:\nacl: true"))
+                .isEqualTo(parse("acl: true"));
+    }
+
+    @Test
+    void refusesTextsOfMoreThanAMillionCharacters() {
+        assertRefused("#".repeat(1_000_001), "1:1", "YAML: expected at most 1000000 characters, found 1000001");
         assertThat(parse("name: nonet #" + "#".repeat(99_000))).isEqualTo(Topology.nineNodes());
     }
 

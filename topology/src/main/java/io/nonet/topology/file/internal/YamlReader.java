@@ -1,4 +1,4 @@
-package io.nonet.topology.file;
+package io.nonet.topology.file.internal;
 
 import io.nonet.topology.Driver;
 import io.nonet.topology.NearestWord;
@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingEndEvent;
@@ -38,9 +40,9 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
  * <p>It reads the parser's events without building a document, so that deeply nested or self-referencing texts cost no more than their
  * length.
  */
-final class YamlReader {
-    static final String TOPOLOGY = "topology";
-    private static final int LONGEST_TEXT = 100_000;
+public final class YamlReader {
+    private static final String TOPOLOGY = "topology";
+    private static final int LONGEST_TEXT = 1_000_000;
 
     /** A value in quotes, as group 1; or white space that is no indentation: it follows something, or ends its line. */
     private static final Pattern QUOTED_OR_SEPARATION = Pattern.compile(
@@ -51,13 +53,21 @@ final class YamlReader {
     /** The texts that mean null in YAML. */
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
-    private final String file;
+    private final Errors errors;
     private final Iterator<Event> events;
     /** The first event of each key's value, for errors that are found only later. */
     private final Map<String, Event> values = new HashMap<>();
 
-    YamlReader(String file, String text) {
-        this.file = file;
+    /** The line of the key, or of the entry of a list, whose value is read next. */
+    private int line = 1;
+
+    /** Makes the exception for an error. Lines and columns count from 1. */
+    public interface Errors {
+        RuntimeException at(int line, int column, TopologyException broken);
+    }
+
+    public YamlReader(String text, Errors errors) {
+        this.errors = errors;
         if (text.length() > LONGEST_TEXT) {
             throw wrong(
                     Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
@@ -88,8 +98,8 @@ final class YamlReader {
                         found.group(1) == null ? found.group().replace('\t', ' ') : found.group()));
     }
 
-    /** Reads the whole text, which is one mapping of these keys. */
-    void document(Map<String, Value> keys) {
+    /** Reads the whole text, which is one value. */
+    public void document(Value whole) {
         next(); // the start of the stream
         Event document = next();
         if (document instanceof StreamEndEvent) {
@@ -97,7 +107,7 @@ final class YamlReader {
         }
         Event top = next();
         values.put(TOPOLOGY, top);
-        mapping(keys).read(TOPOLOGY, top);
+        whole.read(TOPOLOGY, top);
         next(); // the end of the document
         Event end = next();
         if (!(end instanceof StreamEndEvent)) {
@@ -106,12 +116,12 @@ final class YamlReader {
     }
 
     /** The keys that were read, each with its parents. */
-    Set<String> keys() {
+    public Set<String> keys() {
         return values.keySet().stream().filter(key -> !key.equals(TOPOLOGY)).collect(Collectors.toUnmodifiableSet());
     }
 
     /** An error with the position of its key; at the top if the text lacks that key. */
-    TopologyFileException located(TopologyException e) {
+    public RuntimeException located(TopologyException e) {
         return wrong(
                 Optional.ofNullable(values.getOrDefault(e.rule(), values.get(TOPOLOGY)))
                         .flatMap(Event::getStartMark),
@@ -119,7 +129,7 @@ final class YamlReader {
     }
 
     /** Reads the value of one key. */
-    interface Value {
+    public interface Value {
         /**
          * Reads the value that begins with this event. The key includes its parents, such as {@code versions.consul}.
          *
@@ -129,7 +139,7 @@ final class YamlReader {
     }
 
     /** A mapping of known keys, each at most once. */
-    Value mapping(Map<String, Value> keys) {
+    public Value mapping(Map<String, Value> keys) {
         return entries("a mapping of keys to values", key -> {
             Value reader = keys.get(key);
             if (reader == null) {
@@ -147,7 +157,7 @@ final class YamlReader {
      *
      * @param readers gives the reader of a key's value; if it refuses the key, what it has found follows the key in the message
      */
-    Value entries(String expected, Function<String, Value> readers) {
+    public Value entries(String expected, Function<String, Value> readers) {
         return (path, value) -> {
             if (!(value instanceof MappingStartEvent)) {
                 throw wrong(value, path, expected, describe(value));
@@ -172,6 +182,7 @@ final class YamlReader {
                 String name = path.equals(TOPOLOGY) ? key : path + "." + key;
                 Event start = next();
                 values.put(name, start);
+                line = line(next.getStartMark());
                 read(reader, name, start);
             }
         };
@@ -186,7 +197,7 @@ final class YamlReader {
     }
 
     /** True or false, without quotes. */
-    Value truth(Consumer<Boolean> consumer) {
+    public Value truth(Consumer<Boolean> consumer) {
         return (key, value) -> {
             if (!(value instanceof ScalarEvent scalar)
                     || !scalar.isPlain()
@@ -198,22 +209,50 @@ final class YamlReader {
     }
 
     /** Text, which is empty if there is no value. */
-    Value textOrNothing(Consumer<String> consumer) {
+    public Value textOrNothing(Consumer<String> consumer) {
+        return orNothing(text(consumer), () -> consumer.accept(""));
+    }
+
+    /** A value that may be left out after its key. */
+    public Value orNothing(Value given, Runnable otherwise) {
         return (key, value) -> {
             if (value instanceof ScalarEvent scalar && scalar.isPlain() && NULLS.contains(scalar.getValue())) {
-                consumer.accept("");
+                otherwise.run();
             } else {
-                text(consumer).read(key, value);
+                given.read(key, value);
             }
         };
     }
 
-    Value oneOrMapping(Value one, Value mapping) {
+    /** A value that another reader of the same text is for. */
+    public Value anything() {
+        return (key, value) -> {
+            for (int depth = value instanceof CollectionStartEvent ? 1 : 0; depth > 0; ) {
+                Event next = next();
+                depth += next instanceof CollectionStartEvent ? 1 : next instanceof CollectionEndEvent ? -1 : 0;
+            }
+        };
+    }
+
+    /** A value whose reader is made each time, for the line of its key or of its entry in a list. */
+    public Value inLine(IntFunction<Value> reader) {
+        return (key, value) -> reader.apply(line).read(key, value);
+    }
+
+    /** A value, and what to do once it is read. That may still refuse it. */
+    public Value then(Value reader, Runnable afterwards) {
+        return (key, value) -> {
+            reader.read(key, value);
+            afterwards.run();
+        };
+    }
+
+    public Value oneOrMapping(Value one, Value mapping) {
         return (path, value) -> (value instanceof MappingStartEvent ? mapping : one).read(path, value);
     }
 
     /** Text, quoted or not. */
-    Value text(Consumer<String> consumer) {
+    public Value text(Consumer<String> consumer) {
         return (key, value) -> {
             if (!(value instanceof ScalarEvent scalar) || (scalar.isPlain() && NULLS.contains(scalar.getValue()))) {
                 throw wrong(value, key, "text", describe(value));
@@ -223,7 +262,7 @@ final class YamlReader {
     }
 
     /** A decimal whole number without quotes. */
-    Value number(IntConsumer consumer) {
+    public Value number(IntConsumer consumer) {
         return (key, value) -> {
             if (!(value instanceof ScalarEvent scalar)
                     || !scalar.isPlain()
@@ -242,7 +281,7 @@ final class YamlReader {
         };
     }
 
-    Value oneOrList(Value one, Value entry) {
+    public Value oneOrList(Value one, Value entry) {
         return (path, value) -> {
             if (value instanceof SequenceStartEvent) {
                 list(path, value, "a list", entry);
@@ -253,7 +292,7 @@ final class YamlReader {
     }
 
     /** Text that refers to something else, such as a file. Errors there have their own position and the text's. */
-    Value reference(Consumer<String> consumer) {
+    public Value reference(Consumer<String> consumer) {
         return (key, value) -> {
             try {
                 text(consumer).read(key, value);
@@ -264,7 +303,7 @@ final class YamlReader {
     }
 
     /** A list of drivers, each at most once. */
-    Value drivers(Consumer<Set<Driver>> consumer) {
+    public Value drivers(Consumer<Set<Driver>> consumer) {
         Map<String, Driver> known = new LinkedHashMap<>();
         for (Driver driver : Driver.values()) {
             known.put(driver.label(), driver);
@@ -292,6 +331,7 @@ final class YamlReader {
         }
         int index = 0;
         for (Event next = next(); !(next instanceof SequenceEndEvent); next = next()) {
+            line = line(next.getStartMark());
             read(entry, path + "[" + index++ + "]", next);
         }
     }
@@ -332,24 +372,24 @@ final class YamlReader {
     private void requirePrintable(String text) {
         text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst().ifPresent(c -> {
             String before = text.substring(0, text.indexOf(c));
-            int line = 1 + (int) before.chars().filter(passed -> passed == '\n').count();
+            int number =
+                    1 + (int) before.chars().filter(passed -> passed == '\n').count();
             int column = 1 + before.codePointCount(before.lastIndexOf('\n') + 1, before.length());
             String found = String.format("the character U+%04X", c);
-            throw new TopologyFileException(
-                    file, line, column, new TopologyException(YAML, "printable characters", found));
+            throw errors.at(number, column, new TopologyException(YAML, "printable characters", found));
         });
     }
 
-    private TopologyFileException wrong(Event at, String key, String expected, String found) {
+    private RuntimeException wrong(Event at, String key, String expected, String found) {
         return wrong(at.getStartMark(), key, expected, found);
     }
 
-    private TopologyFileException wrong(Optional<Mark> at, String key, String expected, String found) {
+    private RuntimeException wrong(Optional<Mark> at, String key, String expected, String found) {
         return wrong(at, new TopologyException(key, expected, found));
     }
 
-    private TopologyFileException wrong(Optional<Mark> at, TopologyException broken) {
-        return new TopologyFileException(file, line(at), at.map(Mark::getColumn).orElse(0) + 1, broken);
+    private RuntimeException wrong(Optional<Mark> at, TopologyException broken) {
+        return errors.at(line(at), at.map(Mark::getColumn).orElse(0) + 1, broken);
     }
 
     private static int line(Optional<Mark> at) {
