@@ -26,8 +26,10 @@ public final class ClusterRun implements AutoCloseable {
     private final ClusterPool clusters;
     private final ClusterRequest request;
     private final TestRun run;
+    private final Runnable release;
 
-    private ClusterRun(ClusterPool clusters, ClusterRequest request, TestRun run) {
+    private ClusterRun(ClusterPool clusters, ClusterRequest request, TestRun run, Runnable release) {
+        this.release = release;
         this.clusters = clusters;
         this.request = request;
         this.run = run;
@@ -56,6 +58,19 @@ public final class ClusterRun implements AutoCloseable {
                         .orElseGet(DockerProvisioner::connect);
         ClusterPool clusters = new ClusterPool(connect, workingDirectory, clock, running);
         ClusterRequest request = new ClusterRequest(topology, running.isEmpty(), false, Keep.ON_FAILURE);
+        return begin(workingDirectory, clusters, request, name, title, seed, command, clusters::close);
+    }
+
+    /** @param release is called when the run is closed, or cannot begin */
+    static ClusterRun begin(
+            Path workingDirectory,
+            ClusterPool clusters,
+            ClusterRequest request,
+            String name,
+            String title,
+            long seed,
+            String command,
+            Runnable release) {
         try {
             RunRecord record = RunRecord.start(
                     workingDirectory.resolve("runs"),
@@ -65,10 +80,10 @@ public final class ClusterRun implements AutoCloseable {
                     clusters.actualTopology(request),
                     clusters.prepareImage(request),
                     command,
-                    clock);
-            return new ClusterRun(clusters, request, new TestRun(record, request.keep()));
+                    Clock.systemUTC());
+            return new ClusterRun(clusters, request, new TestRun(record, request.keep()), release);
         } catch (RuntimeException | Error e) {
-            clusters.close();
+            release.run();
             throw e;
         }
     }
@@ -123,10 +138,12 @@ public final class ClusterRun implements AutoCloseable {
     /** Removes the cluster, or resets a running one. A run that was not finished is inconclusive. */
     @Override
     public void close() {
-        try (clusters) {
+        try {
             if (!run.isFinished()) {
                 finish(Verdict.INCONCLUSIVE, "the run ended without a verdict");
             }
+        } finally {
+            release.run();
         }
     }
 

@@ -57,6 +57,11 @@ public final class Redaction {
         return of(Stream.concat(secrets.stream(), more.stream()).toList());
     }
 
+    /** Also removes those of another. */
+    Redaction and(Redaction other) {
+        return and(other.secrets);
+    }
+
     /** Replaces each secret in the text with {@code [redacted]}, and the beginning of one where the text was cut off. Safe to repeat. */
     public String apply(String text) {
         String rest = PRIVATE_KEY.matcher(text).replaceAll("[redacted private key]");

@@ -40,6 +40,7 @@ public final class RunFolder {
             /[0-9]*T[0-9]*Z-*/
             /latest
             /index.html
+            /jobs.html
             /junit.xml
             /open-test-report.xml
             /summary.json

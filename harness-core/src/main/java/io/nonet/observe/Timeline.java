@@ -98,6 +98,11 @@ public final class Timeline {
         redaction = redaction.and(secrets);
     }
 
+    /** The same for the secrets of an earlier run on the same cluster, whose logs may still have them. */
+    public synchronized void keepSecretsOf(Timeline earlier) {
+        redaction = redaction.and(earlier.redaction());
+    }
+
     /** Removes the run's secrets from texts that are not recorded here, such as logs and messages of exceptions. */
     public Redaction redaction() {
         return redaction;
