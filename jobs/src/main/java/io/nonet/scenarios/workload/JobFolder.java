@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * everything. A file that it only finds or lists is empty on the machine, and does not count toward the limits.
  */
 final class JobFolder {
-    /** Calls of {@code file}, {@code fileexists}, {@code fileset}, {@code filebase64} and {@code templatefile}. */
-    private static final Pattern FILE_FUNCTIONS = Pattern.compile("file(exists|set|base64)?\\s*\\(");
     /** A system call and its path in hexadecimal, such as {@code 62 openat(AT_FDCWD, "\x61", O_RDONLY) = 3}. */
     private static final Pattern CALL = Pattern.compile("(\\w+)\\((?:AT_FDCWD, )?\"([\\\\x0-9a-f]+)\"");
 
@@ -73,11 +71,6 @@ final class JobFolder {
 
     /** A path that Nomad looked for; it reads or lists those that it opens. */
     private record Access(String path, boolean opens) {}
-
-    /** Whether the text of a job file may call a function that reads files. */
-    static boolean isReadBy(String hcl) {
-        return FILE_FUNCTIONS.matcher(hcl).find();
-    }
 
     /**
      * Runs the command that parses the job file, as often as needed, and returns its last result.

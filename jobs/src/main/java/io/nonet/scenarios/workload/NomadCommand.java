@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.topology.config.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +37,8 @@ final class NomadCommand {
 
     private String run(Machine machine) {
         machine.write(machineFiles());
-        boolean readsFiles = file.path().isPresent() && JobFolder.isReadBy(file.hcl());
+        boolean readsFiles =
+                file.path().isPresent() && !ReadFiles.of(file.hcl()).isEmpty();
         ExecResult result;
         if (readsFiles) {
             try {

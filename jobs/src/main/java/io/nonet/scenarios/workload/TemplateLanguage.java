@@ -146,6 +146,7 @@ enum TemplateLanguage {
                         + ", not a job file. Nonet renders no templates.\n  What to do: "
                         + language.command.replace(
                                 "%s", language == TERRAFORM ? file.name() : JobFile.quoted(file.name()))
+                        + "\n  In nonet.yaml, the key render takes such a command, without the pipe."
                         + "\n  Or test the job as it runs: nomad job inspect JOB | ./nonet try -");
     }
 

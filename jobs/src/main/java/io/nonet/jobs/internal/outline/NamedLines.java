@@ -1,0 +1,119 @@
+package io.nonet.jobs.internal.outline;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Guesses which lines of a job file a message is about. Nomad's validation and the events of tasks name settings and values, but no lines.
+ * It goes line by line, so it also reads JSON, templates, and files with wrong syntax.
+ */
+public final class NamedLines {
+    /** An attribute in HCL or JSON, or a block with a label. */
+    private static final Pattern SETTING =
+            Pattern.compile("\\s*+\"?([\\w.-]++)\"?\\s*+(?:[=:]\\s*+(.*)|\"([^\"]*+)\"\\s*+\\{.*)");
+
+    private static final Pattern VALUE = Pattern.compile("\\[?\\s*+(?:\"([^\"]*+)\"|(-?[\\w.]++))");
+    private static final Pattern JOB = Pattern.compile("\\s*+(?:job\\s|\"(?:ID|job)\"\\s*:)");
+
+    /** Messages name these to say where something is, and not what is wrong. */
+    private static final Set<String> PLACES = Set.of("job", "group", "task", "name", "id");
+
+    private static final int LEAST_SCORE = 6;
+    private static final int MOST_LINES = 5;
+    private static final int LONGEST_LINE = 1000;
+
+    private NamedLines() {}
+
+    /** @param around the labels of the latest group and task before it */
+    private record Setting(int line, String name, String value, List<String> around) {}
+
+    /** The line of the block {@code job}; 1 if there is none. */
+    public static int ofJob(String text) {
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (JOB.matcher(lines.get(i)).lookingAt()) {
+                return i + 1;
+            }
+        }
+        return 1;
+    }
+
+    /** The lines whose names and values the message has, the likeliest first. */
+    public static List<Integer> in(String text, String message) {
+        List<Setting> all = settings(text);
+        Map<String, Long> names = all.stream().collect(Collectors.groupingBy(Setting::name, Collectors.counting()));
+        Map<String, Long> values = all.stream().collect(Collectors.groupingBy(Setting::value, Collectors.counting()));
+        Set<String> places = all.stream()
+                .filter(one -> PLACES.contains(one.name()))
+                .map(Setting::value)
+                .collect(Collectors.toSet());
+        String words = message.toLowerCase(Locale.ROOT);
+        return all.stream()
+                .map(one -> {
+                    boolean isPlace = PLACES.contains(one.name());
+                    boolean hasName = !isPlace
+                            && (has(words, one.name())
+                                    || has(words, one.name().replace('_', ' '))
+                                    || has(words, one.name().replace("_", "")));
+                    // Short numbers are in every list of errors.
+                    boolean hasValue = has(words, one.value())
+                            && (hasName
+                                    || (!places.contains(one.value())
+                                            && !one.value().matches("\\d{1,2}|true|false")));
+                    int score = (hasName ? (names.getOrDefault(one.name(), 0L) == 1 ? 6 : 4) : 0)
+                            + (hasValue ? (values.getOrDefault(one.value(), 0L) == 1 ? 7 : 4) : 0);
+                    long inPlace = one.around().stream()
+                            .filter(label -> has(words, label))
+                            .count();
+                    return Map.entry(one.line(), score == 0 ? 0 : score + inPlace);
+                })
+                .filter(scored -> scored.getValue() >= LEAST_SCORE)
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(MOST_LINES)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static List<Setting> settings(String text) {
+        List<Setting> settings = new ArrayList<>();
+        List<String> lines = text.toLowerCase(Locale.ROOT).lines().toList();
+        String group = "";
+        String task = "";
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher setting = SETTING.matcher(lines.get(i));
+            if (lines.get(i).length() > LONGEST_LINE || !setting.matches()) {
+                continue;
+            }
+            String name = setting.group(1);
+            String value = setting.group(3) == null ? firstValue(setting.group(2)) : setting.group(3);
+            if (name.equals("group")) {
+                group = value;
+                task = "";
+            } else if (name.equals("task")) {
+                task = value;
+            }
+            settings.add(new Setting(i + 1, name, value, List.of(group, task)));
+        }
+        return settings;
+    }
+
+    private static String firstValue(String expression) {
+        Matcher value = VALUE.matcher(expression);
+        return !value.lookingAt() ? "" : value.group(1) == null ? value.group(2) : value.group(1);
+    }
+
+    private static boolean has(String words, String word) {
+        return !word.isEmpty()
+                && words.contains(word)
+                && Pattern.compile("(?<![\\w-])" + Pattern.quote(word) + "(?![\\w-])")
+                        .matcher(words)
+                        .find();
+    }
+}
