@@ -6,6 +6,7 @@ import gg.jte.TemplateOutput;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
 import io.nonet.observe.VisibleText;
+import io.nonet.reports.model.RepositoryReport;
 import io.nonet.reports.model.RunReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,11 @@ public final class Page {
 
     public static String ofRuns(IndexView view) {
         return render("index.jte", Map.of("view", view, "assets", Assets.of(false)));
+    }
+
+    /** The page of a repository's jobs. It links to their runs, and so belongs in the folder of those. */
+    public static String ofRepository(RepositoryReport report) {
+        return render("repository.jte", Map.of("report", report, "assets", Assets.of(false)));
     }
 
     /**

@@ -140,7 +140,7 @@ public final class Markdown {
         return fence + " " + line + " " + fence;
     }
 
-    private static String block(String untrusted) {
+    static String block(String untrusted) {
         String fence = fence(untrusted, 3);
         long more = untrusted.lines().count() - MAX_LINES;
         String end = more > 0 ? "\n… and " + more + (more == 1 ? " more line\n" : " more lines\n") : "\n";

@@ -1,0 +1,111 @@
+package io.nonet.reports.machine;
+
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.JobReport.Status;
+import io.nonet.reports.model.RepositoryReport;
+import io.nonet.reports.model.Words;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+
+/**
+ * Writes the jobs of a repository as JUnit XML: a {@code testsuite} for each job, a {@code testcase} for each of its disturbances.
+ *
+ * <p>A case that is inconclusive has an {@code error}. One that was not tried, or whose findings are accepted, is {@code skipped}: it has
+ * not passed, and must not fail the run.
+ */
+public final class RepositoryJunitXml {
+    private RepositoryJunitXml() {}
+
+    public static String write(RepositoryReport report) {
+        StringWriter out = new StringWriter();
+        try {
+            XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeCharacters("\n");
+            xml.writeStartElement("testsuites");
+            for (JobReport job : report.jobs()) {
+                suite(xml, job);
+            }
+            xml.writeEndDocument();
+            xml.flush();
+            return out + "\n";
+        } catch (XMLStreamException e) {
+            throw new IllegalStateException("a text that cannot be in XML was not made visible", e);
+        }
+    }
+
+    private static void suite(XMLStreamWriter xml, JobReport job) throws XMLStreamException {
+        xml.writeStartElement("testsuite");
+        attribute(xml, "name", job.name());
+        attribute(xml, "time", Words.plainSeconds(job.took().toNanos()));
+        attribute(xml, "tests", Integer.toString(job.steps().size()));
+        attribute(xml, "errors", count(job, Status.INCONCLUSIVE));
+        attribute(xml, "skipped", count(job, Status.NOT_TRIED, Status.ACCEPTED));
+        attribute(xml, "failures", count(job, Status.FAILED));
+        for (String step : job.steps()) {
+            test(xml, job, step);
+        }
+        xml.writeEndElement();
+    }
+
+    private static String count(JobReport job, Status... wanted) {
+        return Long.toString(job.steps().stream()
+                .map(job::status)
+                .filter(List.of(wanted)::contains)
+                .count());
+    }
+
+    private static void test(XMLStreamWriter xml, JobReport job, String step) throws XMLStreamException {
+        xml.writeStartElement("testcase");
+        attribute(xml, "name", step);
+        attribute(xml, "classname", job.name());
+        // Disturbances run side by side, so only their job has a time.
+        attribute(
+                xml,
+                "time",
+                Words.plainSeconds(job.took().toNanos() / job.steps().size()));
+        Status status = job.status(step);
+        List<JobFinding> findings = job.findings(step);
+        if (status == Status.FAILED || status == Status.INCONCLUSIVE) {
+            List<JobFinding> open = findings.stream().filter(JobFinding::isOpen).toList();
+            xml.writeStartElement(status == Status.FAILED ? "failure" : "error");
+            attribute(
+                    xml,
+                    "message",
+                    open.get(0).place() + ": "
+                            + open.get(0).text().lines().findFirst().orElse(""));
+            attribute(xml, "type", open.get(0).id());
+            xml.writeCharacters(text(open));
+            xml.writeEndElement();
+        } else if (status != Status.PASSED) {
+            xml.writeStartElement("skipped");
+            attribute(xml, "message", job.whyNotTried().orElseGet(() -> findings.stream()
+                    .flatMap(one -> one.acceptedBecause().stream())
+                    .distinct()
+                    .collect(Collectors.joining(" ", "Accepted: ", ""))));
+            xml.writeEndElement();
+        }
+        xml.writeStartElement("system-out");
+        xml.writeCharacters(text(findings.stream().filter(one -> !one.isOpen()).toList()));
+        for (String gap : job.notChecked()) {
+            xml.writeCharacters(JunitXml.visible("Not checked: " + gap + "\n"));
+        }
+        xml.writeEndElement();
+        xml.writeEndElement();
+    }
+
+    private static String text(List<JobFinding> findings) {
+        return JunitXml.visible(findings.stream()
+                .map(one -> one.place() + ": " + one.id() + ": " + one.textWithAdvice() + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    private static void attribute(XMLStreamWriter xml, String name, String value) throws XMLStreamException {
+        xml.writeAttribute(name, JunitXml.visible(value));
+    }
+}

@@ -1,0 +1,70 @@
+package io.nonet.reports.machine;
+
+import static io.nonet.reports.machine.Markdown.code;
+
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.JobReport.Status;
+import io.nonet.reports.model.RepositoryReport;
+import io.nonet.reports.model.Words;
+import java.util.List;
+
+/** Writes a short summary of a repository's jobs in Markdown, for a pull request. */
+public final class RepositoryMarkdown {
+    /** With these limits it fits into a comment on GitHub, which takes 65,536 characters. */
+    private static final int MOST_ROWS = 30;
+
+    private static final int MOST_FINDINGS = 10;
+    private static final int LONGEST_FINDING = 1500;
+    private static final int LONGEST_CELL = 200;
+
+    private RepositoryMarkdown() {}
+
+    public static String write(RepositoryReport report) {
+        StringBuilder out = new StringBuilder("## " + icon(report.status()) + " Nonet: " + report.sentence() + "\n\n");
+        report.notes().forEach(note -> out.append(cell(note) + "\n\n"));
+        if (!report.jobs().isEmpty()) {
+            out.append("| | job | result | findings |\n|---|---|---|---|\n");
+            report.jobs().stream()
+                    .limit(MOST_ROWS)
+                    .forEach(job -> out.append("| " + icon(job.status()) + " "
+                            + job.status().word() + " | " + cell(job.name()) + " | " + cell(job.result()) + " | "
+                            + cell(job.findingIds()) + " |\n"));
+            out.append("\n" + more(report.jobs().size() - MOST_ROWS, "jobs, none of them worse"));
+        }
+        List<String> findings = report.jobs().stream()
+                .flatMap(job -> job.findings().stream()
+                        .filter(one -> one.acceptedBecause().isEmpty())
+                        .map(one -> paragraph(job, one)))
+                .toList();
+        findings.stream().limit(MOST_FINDINGS).forEach(out::append);
+        return out + more(findings.size() - MOST_FINDINGS, "findings");
+    }
+
+    private static String paragraph(JobReport job, JobFinding finding) {
+        return "**" + cell(job.name()) + "**: " + cell(finding.title()) + ", at "
+                + code(Words.shortened(finding.place().toString(), LONGEST_CELL)) + "\n\n"
+                + Markdown.block(Words.shortened(finding.textWithAdvice(), LONGEST_FINDING));
+    }
+
+    /** GitHub would also make a link of an address, and a picture of a word between colons. */
+    private static String cell(String untrusted) {
+        return Markdown.text(Words.shortened(untrusted, LONGEST_CELL))
+                .replaceAll("(?i)(:(?=[/\\w])|www(?=\\.))", "$1<!-- -->")
+                .replace("$", "\\$");
+    }
+
+    private static String more(int count, String what) {
+        return count > 0 ? "And " + count + " more " + what + ".\n\n" : "";
+    }
+
+    private static String icon(Status status) {
+        return switch (status) {
+            case FAILED -> "❌";
+            case INCONCLUSIVE -> "⚠️";
+            case NOT_TRIED -> "➖";
+            case ACCEPTED -> "☑️";
+            case PASSED -> "✅";
+        };
+    }
+}

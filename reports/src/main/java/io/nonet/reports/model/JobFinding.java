@@ -1,0 +1,75 @@
+package io.nonet.reports.model;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that keeps a job of a repository from passing, unless it is accepted.
+ *
+ * @param id stable, such as {@code outage}; {@code docs/findings.md} lists them
+ * @param step a disturbance, {@link JobReport#START} or {@link JobReport#DRY_RUN}
+ * @param places at least one, the likeliest first
+ * @param acceptedBecause the user's reason; empty if it is not accepted
+ */
+public record JobFinding(
+        String id,
+        Kind kind,
+        String step,
+        String text,
+        List<Place> places,
+        List<Advice> advice,
+        Optional<String> acceptedBecause) {
+    public JobFinding {
+        places = List.copyOf(places);
+        advice = List.copyOf(advice);
+    }
+
+    public enum Kind {
+        /** The job is to blame. */
+        FAILURE,
+        /** The run has not shown what was asked. */
+        DOUBT,
+        /** It does not count against the job. */
+        WARNING
+    }
+
+    /**
+     * A line of a file.
+     *
+     * @param file its path from the root of the repository, with slashes
+     * @param line counted from 1
+     */
+    public record Place(String file, int line) {
+        @Override
+        public String toString() {
+            return file + ":" + line;
+        }
+    }
+
+    public Place place() {
+        return places.get(0);
+    }
+
+    /** Whether it keeps the job from passing. */
+    public boolean isOpen() {
+        return kind != Kind.WARNING && acceptedBecause.isEmpty();
+    }
+
+    public boolean isOfDisturbance() {
+        return !step.equals(JobReport.START) && !step.equals(JobReport.DRY_RUN);
+    }
+
+    /** Such as {@code outage in lost-client}. */
+    public String title() {
+        return id + (isOfDisturbance() ? " in " + step : "");
+    }
+
+    /** Its text, and what to change. */
+    public String textWithAdvice() {
+        StringBuilder all = new StringBuilder(text);
+        advice.forEach(change -> all.append("\nChange " + change.stanza() + ": " + change.why() + "\n"
+                + change.lines().indent(2).stripTrailing()));
+        return all.toString();
+    }
+}

@@ -1,0 +1,101 @@
+package io.nonet.reports.model;
+
+import io.nonet.reports.model.JobFinding.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What became of one job of a repository.
+ *
+ * @param files their paths from the root of the repository
+ * @param result in words, such as {@code healthy, with stand-ins}
+ * @param steps the disturbances that have a result, or else {@link #START} or {@link #DRY_RUN}
+ * @param whyNotTried empty if it was tried
+ * @param notChecked what its result does not cover
+ * @param run the id of the run that has its page; empty if none has
+ */
+public record JobReport(
+        String name,
+        List<String> files,
+        String result,
+        List<String> steps,
+        List<JobFinding> findings,
+        Optional<String> whyNotTried,
+        List<String> notChecked,
+        Optional<String> run,
+        Duration took) {
+    public static final String START = "start";
+    public static final String DRY_RUN = "dry-run";
+
+    public JobReport {
+        files = List.copyOf(files);
+        steps = List.copyOf(steps);
+        findings = List.copyOf(findings);
+        notChecked = List.copyOf(notChecked);
+    }
+
+    /** The worst first. */
+    public enum Status {
+        FAILED,
+        INCONCLUSIVE,
+        NOT_TRIED,
+        /** It has findings, and all are accepted. */
+        ACCEPTED,
+        PASSED;
+
+        /** Such as {@code not tried}. */
+        public String word() {
+            return Words.of(this).replaceAll("[-_]", " ");
+        }
+    }
+
+    public JobReport with(JobFinding more) {
+        return new JobReport(
+                name,
+                files,
+                result,
+                steps,
+                Stream.concat(findings.stream(), Stream.of(more)).toList(),
+                whyNotTried,
+                notChecked,
+                run,
+                took);
+    }
+
+    public Status status() {
+        return status(findings);
+    }
+
+    /** That of one of its steps. */
+    public Status status(String step) {
+        return status(findings(step));
+    }
+
+    private Status status(List<JobFinding> some) {
+        if (some.stream().anyMatch(JobFinding::isOpen)) {
+            return some.stream().anyMatch(one -> one.isOpen() && one.kind() == Kind.FAILURE)
+                    ? Status.FAILED
+                    : Status.INCONCLUSIVE;
+        }
+        if (whyNotTried.isPresent()) {
+            return Status.NOT_TRIED;
+        }
+        return some.stream().anyMatch(one -> one.acceptedBecause().isPresent()) ? Status.ACCEPTED : Status.PASSED;
+    }
+
+    public List<JobFinding> findings(String step) {
+        return findings.stream().filter(one -> one.step().equals(step)).toList();
+    }
+
+    /** The ids of its findings, each once. Beside open ones, those that are accepted say so. */
+    public String findingIds() {
+        return findings.stream()
+                .map(one -> one.id()
+                        + (one.acceptedBecause().isPresent() && status() != Status.ACCEPTED ? " (accepted)" : ""))
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,43 @@
+package io.nonet.reports.model;
+
+import io.nonet.reports.model.JobReport.Status;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What became of the jobs of a repository.
+ *
+ * @param jobs the worst first
+ * @param notes such as why other jobs were left out
+ */
+public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
+    public RepositoryReport {
+        jobs = jobs.stream().sorted(Comparator.comparing(JobReport::status)).toList();
+        notes = List.copyOf(notes);
+    }
+
+    /** That of the worst job. */
+    public Status status() {
+        return jobs.isEmpty() ? Status.NOT_TRIED : jobs.get(0).status();
+    }
+
+    /** Such as {@code 12 jobs: 1 failed, 11 passed}. */
+    public String sentence() {
+        if (jobs.isEmpty()) {
+            return "no job was tried";
+        }
+        Map<Status, Long> counts =
+                jobs.stream().collect(Collectors.groupingBy(JobReport::status, TreeMap::new, Collectors.counting()));
+        return jobs.size()
+                + (jobs.size() == 1 ? " job: " : " jobs: ")
+                + counts.entrySet().stream()
+                        .map(count -> count.getValue() + " "
+                                + (count.getKey() == Status.ACCEPTED
+                                        ? "with accepted findings"
+                                        : count.getKey().word()))
+                        .collect(Collectors.joining(", "));
+    }
+}
