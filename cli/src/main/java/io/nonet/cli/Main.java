@@ -32,6 +32,7 @@ import io.nonet.cli.test.ReportCommand;
 import io.nonet.cli.test.ScenarioCommand;
 import io.nonet.cli.test.SelftestCommand;
 import io.nonet.cli.test.TortureCommand;
+import io.nonet.cli.trial.InitCommand;
 import io.nonet.cli.trial.TryCommand;
 import io.nonet.cli.use.EnvCommand;
 import io.nonet.cli.use.ForwardCommand;
@@ -44,9 +45,7 @@ import io.nonet.cli.use.UiCommand;
 import io.nonet.cluster.Keep;
 import io.nonet.reports.ReportFormat;
 import io.nonet.topology.Agent;
-import io.nonet.topology.Layout;
 import io.nonet.topology.Versions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +116,7 @@ public final class Main implements Callable<Integer> {
         COMMANDS.put("heal", () -> new HealCommand(Main::runAnother));
         COMMANDS.put("faults", FaultsCommand::new);
         COMMANDS.put("try", TryCommand::new);
+        COMMANDS.put("init", InitCommand::new);
         COMMANDS.put("scenario", ScenarioCommand::new);
         COMMANDS.put("bug", BugCommand::new);
         COMMANDS.put("dashboard", DashboardCommand::new);
@@ -209,7 +209,7 @@ public final class Main implements Callable<Integer> {
                 (name, command) -> line.addSubcommand(name, command.get().toCommandLine(context)));
         line.addSubcommand("help", new CommandLine.HelpCommand());
         new HelpGroups()
-                .add("Test your jobs", "try report")
+                .add("Test your jobs", "try init report")
                 .add("Launch and remove a cluster", "up status list stop start down sweep")
                 .add("Work with it", "env ui dashboard exec logs cp image forward load")
                 .add("Break and heal it", "partition slow loss disk starve kill pause resume restart seal faults heal")
@@ -225,9 +225,7 @@ public final class Main implements Callable<Integer> {
         // exec needs it as it is.
         boolean runsCommand = line.getCommand() instanceof NodeCommands.Exec;
         return line.setExpandAtFiles(!runsCommand)
-                .registerConverter(Duration.class, HumanText::parseDuration)
                 .registerConverter(Agent.class, HumanText.enumConverter(Agent.class))
-                .registerConverter(Layout.class, HumanText.enumConverter(Layout.class))
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
                 .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))
                 .setOut(context.terminal().outputWriter())

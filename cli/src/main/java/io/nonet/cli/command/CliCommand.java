@@ -1,7 +1,9 @@
 package io.nonet.cli.command;
 
+import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,10 @@ public abstract class CliCommand implements Callable<Integer> {
 
     /** Prepares this command and its subcommands to run in this context; returns the parser for them. */
     public final CommandLine toCommandLine(CliContext given) {
-        CommandLine line = new CommandLine(this);
+        CommandLine line = new CommandLine(this)
+                .registerConverter(Duration.class, HumanText::parseDuration)
+                .registerConverter(Layout.class, HumanText.enumConverter(Layout.class))
+                .setCaseInsensitiveEnumValuesAllowed(true);
         use(given);
         arrangeHelp(line);
         line.getSubcommands()
@@ -122,6 +127,11 @@ public abstract class CliCommand implements Callable<Integer> {
 
         protected final Map<String, String> environment() {
             return command.commandLine().<CliCommand>getCommand().context.environment();
+        }
+
+        /** The parser of the command. */
+        public final CommandLine commandLine() {
+            return command.commandLine();
         }
 
         protected final boolean isGiven(String option) {

@@ -69,6 +69,15 @@ public record CliContext(
         }
     }
 
+    public CliContext with(Terminal other) {
+        return new CliContext(other, clock, workingDirectory, environment, engine, droplets);
+    }
+
+    /** With another working directory. */
+    public CliContext in(Path folder) {
+        return folder.equals(workingDirectory) ? this : new CliContext(terminal, clock, folder, environment, engine);
+    }
+
     /** Whether a cluster was launched on DigitalOcean from this working directory. */
     public boolean isOnDigitalOcean(String cluster) {
         return droplets.has(cluster);

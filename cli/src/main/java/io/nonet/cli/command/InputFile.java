@@ -29,6 +29,10 @@ public final class InputFile {
     public static final class WrongFileException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        public WrongFileException(String problem) {
+            super(problem);
+        }
+
         public WrongFileException(String problem, Throwable cause) {
             super(problem, cause);
         }

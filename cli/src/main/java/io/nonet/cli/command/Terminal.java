@@ -8,6 +8,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
@@ -76,6 +77,12 @@ public final class Terminal {
                 !kind.equals("dumb") && (Boolean.getBoolean("nonet.terminal.errors") || isTerminal(ERRORS)),
                 // Any value counts but an empty one: https://no-color.org.
                 environment.getOrDefault("NO_COLOR", "").isEmpty());
+    }
+
+    /** One that prints nothing. */
+    public static Terminal silent() {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+        return new Terminal(nowhere, nowhere, false, false);
     }
 
     /** The standard input of this process. */

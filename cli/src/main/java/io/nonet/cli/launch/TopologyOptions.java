@@ -132,6 +132,7 @@ public final class TopologyOptions extends CommandOptions {
             description = "A folder with your own programs, built for Linux: any of consul, nomad, and vault or bao.")
     private @Nullable String binaries;
 
+    private Optional<TopologyOptions> lender = Optional.empty();
     private boolean isRead;
     private Optional<ReadFile> file = Optional.empty();
     /** The versions of the image that was built for {@code --binaries}. */
@@ -142,8 +143,23 @@ public final class TopologyOptions extends CommandOptions {
      *
      * @param name for messages
      * @param keys those that it sets
+     * @param isChosen whether {@code --config} names it as the cluster to use, and not for the jobs that it lists
      */
-    private record ReadFile(Path path, String name, Topology topology, Set<String> keys) {}
+    private record ReadFile(Path path, String name, Topology topology, Set<String> keys, boolean isChosen) {}
+
+    /** Unless these have a {@code --config} of their own, they use the file that other options have read. */
+    public void useFileOf(TopologyOptions other) {
+        lender = Optional.of(other);
+    }
+
+    /** The file that they would read, if any. Does not read it. */
+    public Optional<Path> path(CliContext context) {
+        return Optional.ofNullable(config)
+                .map(context.workingDirectory()::resolve)
+                .or(() -> DefaultTopologyFile.in(context.workingDirectory()).stream()
+                        .findFirst())
+                .filter(any -> !noConfig);
+    }
 
     /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */
     public boolean areGiven() {
@@ -203,12 +219,11 @@ public final class TopologyOptions extends CommandOptions {
                         .isPresent();
     }
 
-    /** Whether Nonet may choose the settings of the clients: there is no {@code --config}, and {@code nonet.yaml} says nothing about them. */
+    /** Whether Nonet may choose the settings of the clients: no topology was chosen with {@code --config}, and {@code nonet.yaml} says nothing about them. */
     public boolean leavesClientsOpen(CliContext context) {
-        return config == null
-                && read(context)
-                        .filter(found -> !Collections.disjoint(found.keys(), OF_NODES))
-                        .isEmpty();
+        return read(context)
+                .filter(found -> found.isChosen() || !Collections.disjoint(found.keys(), OF_NODES))
+                .isEmpty();
     }
 
     /** Checks that a running cluster is offline if the command line asks for that. */
@@ -365,7 +380,10 @@ public final class TopologyOptions extends CommandOptions {
             if (noConfig) {
                 throw wrong(CliCommand.NO_CONFIG + ": expected without --config");
             }
-            return Optional.of(parse(context.workingDirectory().resolve(config), config.toString()));
+            return Optional.of(parse(context.workingDirectory().resolve(config), config.toString(), true));
+        }
+        if (lender.isPresent()) {
+            return lender.get().read(context);
         }
         List<Path> found = noConfig ? List.of() : DefaultTopologyFile.in(context.workingDirectory());
         if (found.isEmpty()) {
@@ -376,13 +394,14 @@ public final class TopologyOptions extends CommandOptions {
         if (found.size() > 1) {
             context.terminal().say("nonet: warning: " + found.get(1).getFileName() + " is ignored; keep one of both");
         }
-        return Optional.of(parse(found.get(0), name));
+        return Optional.of(parse(found.get(0), name, false));
     }
 
-    private static ReadFile parse(Path path, String name) {
+    private static ReadFile parse(Path path, String name, boolean isNamed) {
         String text = InputFile.text(path);
         UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
-        return new ReadFile(path, name, TopologyFile.parse(name, text, files), TopologyFile.keys(name, text, files));
+        Set<String> keys = TopologyFile.keys(name, text, files);
+        return new ReadFile(path, name, TopologyFile.parse(name, text, files), keys, isNamed && !keys.contains("jobs"));
     }
 
     private Versions buildOwnImage(Path folder, CliContext context) {

@@ -74,25 +74,35 @@ public final class JobCluster extends CommandOptions {
      */
     public List<AdaptedJob> read(
             CliContext context, TopologyOptions options, Topology base, List<JobFile> files, boolean withBatchJobs) {
+        requireUsable(context, options);
+        try (LoneMachine lone = start(context, base)) {
+            return read(lone.machine(), base, files, withBatchJobs);
+        }
+    }
+
+    /** Refuses these options if the user has chosen the clients. */
+    public void requireUsable(CliContext context, TopologyOptions options) {
         if (!options.leavesClientsOpen(context)) {
             requireNoOptions("with a topology file of your own");
         }
-        try (LoneMachine lone = start(context, base)) {
-            List<AdaptedJob> jobs = JobFile.together(files).stream()
-                    .map(file -> read(file, lone.machine(), base))
-                    .toList();
-            // One that lacks a variable is refused for that.
-            List<AdaptedJob> complete = running(jobs, withBatchJobs).stream()
-                    .filter(job -> job.unset().isEmpty())
-                    .toList();
-            Topology topology = ClusterFit.complete(base, complete).topology();
-            try {
-                Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
-            } catch (JobFileException e) {
-                throw new JobFileException(withoutSecrets(files, Story.reason(e)));
-            }
-            return jobs;
+    }
+
+    /** The same on a machine that has the topology's version of Nomad. */
+    public static List<AdaptedJob> read(Machine machine, Topology base, List<JobFile> files, boolean withBatchJobs) {
+        List<AdaptedJob> jobs = JobFile.together(files).stream()
+                .map(file -> read(file, machine, base))
+                .toList();
+        // One that lacks a variable is refused for that.
+        List<AdaptedJob> complete = running(jobs, withBatchJobs).stream()
+                .filter(job -> job.unset().isEmpty())
+                .toList();
+        Topology topology = ClusterFit.complete(base, complete).topology();
+        try {
+            Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(machine, topology));
+        } catch (JobFileException e) {
+            throw new JobFileException(withoutSecrets(files, Story.reason(e)));
         }
+        return jobs;
     }
 
     private static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean withBatchJobs) {
@@ -109,6 +119,16 @@ public final class JobCluster extends CommandOptions {
      */
     public FittedCluster choose(
             CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
+        return prepare(
+                context,
+                options,
+                fitted(context, options, base, jobs, withBatchJobs),
+                jobs.get(0).file().name());
+    }
+
+    /** The same, but it prints, saves and builds nothing. */
+    public FittedCluster fitted(
+            CliContext context, TopologyOptions options, Topology base, List<AdaptedJob> jobs, boolean withBatchJobs) {
         List<JobFile> files = jobs.stream().map(AdaptedJob::file).toList();
         List<AdaptedJob> running = running(jobs, withBatchJobs);
         if (running.isEmpty()) {
@@ -121,14 +141,20 @@ public final class JobCluster extends CommandOptions {
                     : "The jobs cannot run:\n  - " + String.join("\n  - ", fitted.unmet());
             throw new JobFileException(withoutSecrets(files, String.valueOf(refusal)));
         }
-        FittedCluster shown = new FittedCluster(
-                options.withOwnVault(fitted.topology(), context),
+        return new FittedCluster(
+                fitted.topology(),
                 fitted.assumed().stream()
                         .map(line -> withoutSecrets(files, line))
                         .toList(),
                 List.of());
+    }
+
+    /** Prints what a cluster assumes, saves it if that is asked for, and builds its images. Returns it with the user's own Vault. */
+    public FittedCluster prepare(CliContext context, TopologyOptions options, FittedCluster fitted, String job) {
+        FittedCluster shown =
+                new FittedCluster(options.withOwnVault(fitted.topology(), context), fitted.assumed(), List.of());
         shown.assumed().forEach(line -> context.terminal().say("nonet: assumed: " + line));
-        save(context, fitted.topology(), files.get(0).name());
+        save(context, fitted.topology(), job);
         context.buildNonDefaultImages(shown.topology());
         return shown;
     }
@@ -182,12 +208,17 @@ public final class JobCluster extends CommandOptions {
                 .loneMachine(topology.versions(topology.nomadServers().get(0)));
     }
 
-    /** Fits a cluster to jobs, or checks them against the user's. */
-    public Function<List<AdaptedJob>, FittedCluster> fit(CliContext context, TopologyOptions options, Topology base) {
+    /** That of its machines, such as {@code amd64}. */
+    public static String architecture(CliContext context, Topology topology) {
         String architecture = context.engine()
                 .get()
-                .imageArchitecture(base.versions(base.nomadServers().get(0)));
-        ClusterFit fit = ClusterFit.from(base, architecture.isEmpty() ? "amd64" : architecture);
+                .imageArchitecture(topology.versions(topology.nomadServers().get(0)));
+        return architecture.isEmpty() ? "amd64" : architecture;
+    }
+
+    /** Fits a cluster to jobs, or checks them against the user's. */
+    public Function<List<AdaptedJob>, FittedCluster> fit(CliContext context, TopologyOptions options, Topology base) {
+        ClusterFit fit = ClusterFit.from(base, architecture(context, base));
         if (allowsPrivileged) {
             fit.allowingPrivileged();
         }

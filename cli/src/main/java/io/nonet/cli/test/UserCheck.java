@@ -38,7 +38,9 @@ public final class UserCheck implements JobCheck {
 
     /** The command, ready to start. */
     ProcessBuilder on(Cluster cluster) {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectInput(new File("/dev/null"));
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
+                .directory(context.workingDirectory().toFile())
+                .redirectInput(new File("/dev/null"));
         // Each time: a machine has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
         // Those that this cluster does not need would lead to the user's own.

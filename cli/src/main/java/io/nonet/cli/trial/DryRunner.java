@@ -3,10 +3,8 @@ package io.nonet.cli.trial;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.JobCluster;
-import io.nonet.cli.test.ScenarioSettings;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LoneMachine;
 import io.nonet.junit.Story;
@@ -26,12 +24,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Runs {@code nonet try --dry-run}: examines each job file by itself, on one machine that belongs to no cluster. */
-record DryRunner(CliContext context, ScenarioSettings settings, TopologyOptions options, JobCluster cluster) {
+record DryRunner(CliContext context, JobOptions job) {
     /** More than most computers have processors: a job with Connect waits for a server to elect itself. */
-    private static final int AT_ONCE = 10;
+    static final int AT_ONCE = 10;
 
-    /** Prints the results, and returns the exit code. */
-    int run(List<Path> given, Topology base, boolean asJson) {
+    /** Prints the results, and returns them. */
+    List<DryRun> run(List<Path> given, Topology base, boolean asJson) {
+        JobCluster cluster = job.jobCluster;
+        TopologyOptions options = job.cluster;
         List<Path> paths = JobPaths.search(context.workingDirectory(), given);
         if (cluster.saves() && paths.size() > 1) {
             throw options.wrong("--save-topology: expected one job file with --dry-run, found " + paths.size());
@@ -68,7 +68,7 @@ record DryRunner(CliContext context, ScenarioSettings settings, TopologyOptions 
                     run -> DryRunOutput.lines(run, context.workingDirectory()).forEach(context.terminal()::print));
             context.terminal().print(DryRunOutput.summary(all));
         }
-        return all.stream().allMatch(DryRun::canRun) ? ExitCode.OK : ExitCode.FAILED;
+        return all;
     }
 
     /** A file that exists and cannot be read is a result like the others; a wrong name or option is an error of the command line. */
@@ -83,6 +83,6 @@ record DryRunner(CliContext context, ScenarioSettings settings, TopologyOptions 
             runs.put(path.toString(), DryRun.refused(path.toString(), Story.reason(e)));
             return Optional.empty();
         }
-        return Optional.of(settings.applyTo(file));
+        return Optional.of(job.settings.applyTo(file));
     }
 }

@@ -18,6 +18,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TrialOptions;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -37,8 +39,9 @@ final class TrialRunner {
     private static final Pattern JOB_ID = Pattern.compile("(?m)^\\s*(?:job|\"ID\"\\s*:)\\s*\"([^\"]+)\"");
 
     private final CliContext context;
-    private final TrialOptions trial;
+    final TrialOptions trial;
     private final TrialLayout layout;
+    private final Optional<KeptClusters> kept;
     private final String command;
     private final List<String> jobs;
     private final TrialProgress progress;
@@ -55,10 +58,18 @@ final class TrialRunner {
     /**
      * Prepares a trial.
      *
+     * @param kept the clusters that it shares with other trials; empty if it removes those that it launches
      * @param command the command line that repeats it
      * @param isVerbose whether it prints each step
      */
-    TrialRunner(CliContext context, TrialOptions trial, TrialLayout layout, String command, boolean isVerbose) {
+    TrialRunner(
+            CliContext context,
+            TrialOptions trial,
+            TrialLayout layout,
+            Optional<KeptClusters> kept,
+            String command,
+            boolean isVerbose) {
+        this.kept = kept;
         this.context = context;
         this.trial = trial;
         this.layout = layout;
@@ -102,12 +113,14 @@ final class TrialRunner {
                 ofAll = new Ending(ended.result().verdict(), ended.result().reason());
                 if (!ShutdownHook.isProcessEnding()) {
                     tell.accept(ended);
-                    context.terminal()
-                            .say("\n" + (ended.result().survived() ? "" : "saving the logs, and ")
-                                    + layout.running()
-                                            .map(name -> "resetting cluster " + name)
-                                            .orElse(count == 1 ? "removing the cluster" : "removing the clusters")
-                                    + " ...");
+                    if (kept.isEmpty()) {
+                        context.terminal()
+                                .say("\n" + (ended.result().survived() ? "" : "saving the logs, and ")
+                                        + layout.running()
+                                                .map(name -> "resetting cluster " + name)
+                                                .orElse(count == 1 ? "removing the cluster" : "removing the clusters")
+                                        + " ...");
+                    }
                 }
                 return ended;
             } finally {
@@ -143,14 +156,12 @@ final class TrialRunner {
     private RecordedCluster begin(List<Disturbance> share) {
         int number = clusters.size() + 1;
         String name = "try-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more");
-        ClusterRun run = ClusterRun.begin(
-                context.workingDirectory(),
-                layout.shape().apply(share),
-                layout.running(),
-                name + (number == 1 ? "" : "-cluster-" + number),
-                "try " + title() + (number == 1 ? "" : ", cluster " + number),
-                trial.seed,
-                command);
+        String ownName = name + (number == 1 ? "" : "-cluster-" + number);
+        String title = "try " + title() + (number == 1 ? "" : ", cluster " + number);
+        Topology shape = layout.shape().apply(share);
+        ClusterRun run = kept.map(some -> some.take(shape).begin(ownName, title, trial.seed, command))
+                .orElseGet(() -> ClusterRun.begin(
+                        context.workingDirectory(), shape, layout.running(), ownName, title, trial.seed, command));
         run.timeline().addListener(layout.shares().size() == 1 ? steps : steps.labelled("[" + number + "] "));
         RecordedCluster cluster = new RecordedCluster(run, layout.running().isEmpty(), share, progress);
         clusters.add(cluster);
@@ -160,10 +171,13 @@ final class TrialRunner {
 
     private RecordedCluster alone(List<Disturbance> rest) {
         Parallel.forEach(clusters, RecordedCluster::remove);
+        kept.ifPresent(KeptClusters::removeAll);
         return begin(rest);
     }
 
     private Ended runWithProgress() {
+        kept.ifPresent(some ->
+                some.keepFor(layout.shares().stream().map(layout.shape()).toList()));
         layout.shares().forEach(this::begin);
         TrialResult result;
         int code;

@@ -128,7 +128,7 @@ final class TryOutput {
         return lines;
     }
 
-    private static List<String> list(String heading, List<String> items) {
+    static List<String> list(String heading, List<String> items) {
         return items.isEmpty()
                 ? List.of()
                 : Stream.concat(Stream.of("", heading), items.stream().flatMap(item -> wrap(item).stream()))
@@ -165,7 +165,7 @@ final class TryOutput {
                 .toList();
     }
 
-    private static List<String> notChecked(TrialResult result, Setting setting) {
+    static List<String> notChecked(TrialResult result, Setting setting) {
         Stream<String> undisturbed = Stream.of(
                         "whether the job survives anything: nothing disturbed it, and it got no request")
                 .filter(any -> setting.onlyStarts() && result.survived());
@@ -178,7 +178,7 @@ final class TryOutput {
                 .toList();
     }
 
-    private static String word(TrialResult result, Setting setting) {
+    static String word(TrialResult result, Setting setting) {
         if (setting.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             return result.survived() ? "healthy" : "not healthy";
         }

@@ -1,0 +1,93 @@
+package io.nonet.cli.repository;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.reports.model.JobReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+
+/**
+ * Finds the accepted findings that no longer occur. It says so only if this run would have shown them: it has tried all jobs that accept them,
+ * deep enough, and as the file says.
+ *
+ * @param jobs all of the file
+ * @param given the settings of the command line
+ * @param reports of the jobs that were chosen, by their names
+ */
+public record UnusedAccepts(List<JobEntry> jobs, List<Setting> given, Map<String, JobReport> reports) {
+    /** The settings that change no finding, or only which disturbances run. */
+    private static final Set<String> HARMLESS = Set.of("against", "parallel", "seed");
+
+    /**
+     * The report of a job, with a warning for each. One that several jobs accept is told with the first.
+     *
+     * @param place that of a line of the file
+     */
+    public JobReport addTo(JobEntry job, IntFunction<Place> place) {
+        JobReport report = requireNonNull(reports.get(job.name()));
+        if (!given.stream().allMatch(setting -> HARMLESS.contains(setting.key().name()))) {
+            return report;
+        }
+        for (Accepted accepted : job.accepted()) {
+            List<JobEntry> accepting = jobs.stream()
+                    .filter(one -> one.accepted().contains(accepted))
+                    .toList();
+            for (String id : accepted.findings()) {
+                if (accepting.get(0).name().equals(job.name())
+                        && accepting.stream().allMatch(one -> isGone(one, accepted, id))) {
+                    report = report.with(new JobFinding(
+                            "unused-accept",
+                            Kind.WARNING,
+                            report.steps().get(0),
+                            "The accepted finding " + id
+                                    + " did not occur. Remove it, so that it fails the run if it returns.",
+                            List.of(place.apply(accepted.line())),
+                            List.of(),
+                            Optional.empty()));
+                }
+            }
+        }
+        return report;
+    }
+
+    private boolean isGone(JobEntry job, Accepted accepted, String id) {
+        JobReport report = reports.get(job.name());
+        return report != null
+                && report.whyNotTried().isEmpty()
+                && report.findings().stream()
+                        .noneMatch(one -> one.id().equals(id) && accepted.covers(id, one.step(), one.text()))
+                && wouldShow(report, accepted, id);
+    }
+
+    /** A finding at an earlier step hides all later ones. */
+    private boolean wouldShow(JobReport report, Accepted accepted, String id) {
+        Predicate<String> has =
+                other -> report.findings().stream().anyMatch(one -> one.id().equals(other));
+        boolean hasStarted = !report.steps().contains(JobReport.DRY_RUN)
+                && report.findings(JobReport.START).isEmpty();
+        return switch (id) {
+            case Accepted.RENDER_FAILED -> !has.test(Accepted.CANNOT_RUN);
+            case Accepted.CANNOT_RUN ->
+                !has.test(Accepted.RENDER_FAILED)
+                        && report.findings().stream().noneMatch(one -> one.id().equals(id) && one.isOpen());
+            case Accepted.NOT_STARTED -> hasStarted;
+            default ->
+                hasStarted
+                        && (accepted.against().isEmpty()
+                                ? given.stream()
+                                                .noneMatch(setting ->
+                                                        setting.key().name().equals("against"))
+                                        && (!report.steps().contains(JobReport.START) || id.equals("missing-service"))
+                                : report.steps().containsAll(accepted.against()))
+                        && report.findings().stream()
+                                .noneMatch(one -> one.kind() == Kind.DOUBT && accepted.coversStep(one.step()));
+        };
+    }
+}

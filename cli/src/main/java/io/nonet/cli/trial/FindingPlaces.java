@@ -1,0 +1,144 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.InputFile;
+import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.cli.repository.Changes;
+import io.nonet.jobs.internal.edit.AdviceLines;
+import io.nonet.jobs.internal.outline.NamedLines;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.reports.model.JobFinding.Place;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the lines that a finding is about.
+ *
+ * <p>Nomad's parser and Nonet's advice name lines exactly. Other messages only name settings and values, or a block. A new failure of a job
+ * whose file has changed is most likely due to that change, so a changed line comes before all that is only guessed.
+ *
+ * @param root of the repository
+ * @param folder from which messages name the files
+ * @param paths of the job's files
+ * @param areTemplates whether messages count the lines of what was rendered from them
+ * @param entry the job's line in {@code nonet.yaml}
+ */
+record FindingPlaces(
+        Path root,
+        Path folder,
+        List<Path> paths,
+        boolean areTemplates,
+        Optional<Place> entry,
+        Optional<Changes> changes) {
+    private static final Pattern BLOCK = Pattern.compile("\\bline (\\d{1,9})\\b");
+    private static final int MOST_PLACES = 5;
+
+    /** With more changed lines, a guess by words is better than the first of those. */
+    private static final int FEW_CHANGES = 3;
+
+    /** The likeliest first. */
+    private enum Evidence {
+        NAMED_AND_CHANGED,
+        EXACT,
+        ONE_OF_FEW_CHANGES,
+        GUESSED,
+        CHANGED,
+        BLOCK,
+        JOB
+    }
+
+    private record Candidate(Evidence evidence, Place place) {}
+
+    /** From the root. */
+    List<String> files() {
+        return paths.stream().map(this::fromRoot).toList();
+    }
+
+    private String fromRoot(Path path) {
+        return root.relativize(path.normalize()).toString();
+    }
+
+    /**
+     * For a message of Nomad, or of a task.
+     *
+     * @param file its name in messages; empty if it is not known
+     * @param isNew whether a change may be its cause
+     */
+    List<Place> ofMessage(String file, String message, boolean isNew) {
+        return find(file, message, List.of(), text -> NamedLines.in(text, message), isNew);
+    }
+
+    /** For the result of a disturbance. Its words name requests, and no settings. */
+    List<Place> ofAdvice(String file, String message, List<Advice> advice, boolean isNew) {
+        return find(file, message, advice, text -> List.of(), isNew);
+    }
+
+    private List<Place> find(
+            String file, String message, List<Advice> advice, Function<String, List<Integer>> guess, boolean isNew) {
+        List<Path> named = paths.stream()
+                .filter(path -> (file.isEmpty() ? message : file)
+                        .contains(folder.relativize(path).toString()))
+                .toList();
+        String withAdvice = advice.stream().map(Advice::why).collect(Collectors.joining(" ", message + " ", ""));
+        List<Candidate> candidates = new ArrayList<>();
+        for (Path path : named.isEmpty() ? paths : named) {
+            text(path).ifPresent(text -> {
+                List<Integer> exact = new ArrayList<>(numbers(
+                        Pattern.compile(Pattern.quote(String.valueOf(path.getFileName())) + ":(\\d{1,9})[,:]"),
+                        message));
+                advice.forEach(change -> exact.addAll(AdviceLines.in(text, change.lines())));
+                List<Integer> guessed = guess.apply(text);
+                List<Integer> changed = changes.filter(any -> isNew)
+                        .map(known -> known.lines(path))
+                        .orElse(List.of());
+                int last = (int) Math.max(1, text.lines().count());
+                BiConsumer<Evidence, List<Integer>> add = (evidence, lines) -> lines.forEach(line -> candidates.add(
+                        new Candidate(evidence, new Place(fromRoot(path), Math.max(1, Math.min(line, last))))));
+                add.accept(
+                        Evidence.NAMED_AND_CHANGED,
+                        Stream.concat(exact.stream(), guessed.stream())
+                                .filter(changed::contains)
+                                .toList());
+                add.accept(Evidence.EXACT, exact);
+                add.accept(changed.size() <= FEW_CHANGES ? Evidence.ONE_OF_FEW_CHANGES : Evidence.CHANGED, changed);
+                add.accept(Evidence.GUESSED, guessed);
+                add.accept(Evidence.BLOCK, numbers(BLOCK, withAdvice));
+                add.accept(Evidence.JOB, List.of(NamedLines.ofJob(text)));
+            });
+        }
+        candidates.sort(Comparator.comparing(Candidate::evidence));
+        if (candidates.isEmpty()) {
+            return List.of(entry.orElseGet(() -> new Place(files().get(0), 1)));
+        }
+        return Stream.concat(
+                        Stream.of(candidates.get(0)), candidates.stream().filter(one -> one.evidence() != Evidence.JOB))
+                .map(Candidate::place)
+                .distinct()
+                .limit(MOST_PLACES)
+                .toList();
+    }
+
+    private List<Integer> numbers(Pattern pattern, String message) {
+        return areTemplates
+                ? List.of()
+                : pattern.matcher(message)
+                        .results()
+                        .map(found -> Integer.parseInt(found.group(1)))
+                        .toList();
+    }
+
+    private static Optional<String> text(Path path) {
+        try {
+            return Optional.of(InputFile.text(path));
+        } catch (WrongFileException e) {
+            return Optional.empty();
+        }
+    }
+}

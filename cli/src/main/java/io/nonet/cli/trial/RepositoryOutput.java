@@ -1,0 +1,183 @@
+package io.nonet.cli.trial;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.Table;
+import io.nonet.cli.repository.Accepted;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.VisibleText;
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.RepositoryReport;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of {@code nonet try} for the jobs of {@code nonet.yaml}, as text and as JSON.
+ *
+ * @param file the name of that file
+ */
+record RepositoryOutput(RepositoryReport report, RepositoryResults results, String file) {
+    private static final int MOST_GAPS = 3;
+    private static final int MOST_NAMES = 3;
+    private static final Path HERE = Path.of("").toAbsolutePath();
+
+    /** The result in one sentence, the table of all jobs, and then the findings of each. */
+    List<String> lines(Optional<Path> page) {
+        List<String> lines = new ArrayList<>(List.of("Result: " + report.sentence() + "."));
+        lines.addAll(report.notes());
+        if (!report.jobs().isEmpty()) {
+            Table table = new Table("JOB", "STATUS", "RESULT", "FINDINGS");
+            report.jobs()
+                    .forEach(job ->
+                            table.row(VisibleText.of(job.name()), job.status().word(), job.result(), job.findingIds()));
+            lines.add("");
+            lines.addAll(table.lines());
+        }
+        report.jobs().forEach(job -> lines.addAll(findings(job)));
+        lines.addAll(TryOutput.list(
+                "Accepted:",
+                report.jobs().stream().flatMap(RepositoryOutput::accepted).toList()));
+        lines.addAll(TryOutput.list("Not checked:", notChecked()));
+        page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
+        return lines;
+    }
+
+    private List<String> findings(JobReport job) {
+        List<JobFinding> shown = job.findings().stream()
+                .filter(one -> one.acceptedBecause().isEmpty())
+                .toList();
+        if (shown.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("", "Job " + VisibleText.of(job.name()) + ": " + job.result()));
+        for (JobFinding finding : shown) {
+            lines.add("  " + VisibleText.of(shown(finding.place())) + ": " + finding.title());
+            finding.text().lines().filter(line -> !line.isBlank()).forEach(line -> lines.addAll(indented(line)));
+        }
+        for (Advice change :
+                shown.stream().flatMap(one -> one.advice().stream()).distinct().toList()) {
+            lines.add("");
+            lines.addAll(TryOutput.wrap("Change " + change.stanza() + ": " + change.why()));
+            change.lines().lines().forEach(line -> lines.add("    " + line));
+        }
+        List<String> entries = toAccept(shown);
+        if (!entries.isEmpty()) {
+            lines.addAll(List.of("", "  Or accept that for now, under this job in " + file + ":", "    accept:"));
+            entries.forEach(line -> lines.add("      " + line));
+        }
+        return lines;
+    }
+
+    private static List<String> indented(String line) {
+        return TryOutput.wrap(line).stream().map("  "::concat).toList();
+    }
+
+    private String shown(Place place) {
+        return HERE.relativize(results.root.resolve(place.file())) + ":" + place.line();
+    }
+
+    /** Entries that accept these findings, and as few others as can be. Each leaves its reason to the user. */
+    private static List<String> toAccept(List<JobFinding> findings) {
+        Map<List<String>, List<String>> steps = new LinkedHashMap<>();
+        for (JobFinding one : findings) {
+            if (one.isOpen() && Accepted.IDS.contains(one.id())) {
+                String text = one.id().equals(Accepted.CANNOT_RUN) ? Accepted.partOf(one.text()) : "";
+                List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
+                if (one.isOfDisturbance() && !own.contains(one.step())) {
+                    own.add(one.step());
+                }
+            }
+        }
+        return steps.entrySet().stream()
+                .flatMap(entry -> new Accepted(
+                                entry.getKey().subList(0, 1),
+                                entry.getValue(),
+                                entry.getKey().get(1),
+                                "TODO",
+                                0)
+                        .yaml().stream())
+                .toList();
+    }
+
+    private static Stream<String> accepted(JobReport job) {
+        return job.findings().stream()
+                .filter(one -> one.acceptedBecause().isPresent())
+                .collect(Collectors.groupingBy(
+                        one -> one.acceptedBecause().orElseThrow(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                                one -> one.title()
+                                        + (one.isOfDisturbance() ? "" : " (" + Accepted.partOf(one.text()) + ")"),
+                                Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(entry -> job.name() + ": " + entry.getValue() + ". Reason: " + entry.getKey());
+    }
+
+    /** Each gap once, with its jobs. Those of most jobs come first. */
+    private List<String> notChecked() {
+        Map<String, List<String>> jobs = new LinkedHashMap<>();
+        report.jobs().forEach(job -> Stream.concat(job.whyNotTried().stream(), job.notChecked().stream())
+                .forEach(gap ->
+                        jobs.computeIfAbsent(gap, any -> new ArrayList<>()).add(job.name())));
+        List<String> gaps = jobs.entrySet().stream()
+                .sorted(Comparator.comparingInt(gap -> -gap.getValue().size()))
+                .map(gap -> (gap.getValue().size() > MOST_NAMES
+                                ? gap.getValue().size() + " jobs"
+                                : String.join(", ", gap.getValue()))
+                        + ": " + gap.getKey())
+                .toList();
+        return gaps.size() <= MOST_GAPS + 1 || report.jobs().size() == 1
+                ? gaps
+                : Stream.concat(
+                                gaps.stream().limit(MOST_GAPS),
+                                Stream.of("and " + (gaps.size() - MOST_GAPS)
+                                        + " more things, which the report and --json list"))
+                        .toList();
+    }
+
+    /** {@code docs/repository.md} lists the fields. */
+    ObjectNode json(Optional<Path> page) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("status", report.status().word())
+                .put("result", report.sentence());
+        report.notes().forEach(json.putArray("notes")::add);
+        ArrayNode jobs = json.putArray("jobs");
+        report.jobs().forEach(job -> add(jobs.addObject(), job));
+        return json.put("report", page.map(Path::toString).orElse(null));
+    }
+
+    private void add(ObjectNode json, JobReport job) {
+        json.put("name", job.name()).put("status", job.status().word()).put("result", job.result());
+        job.files().forEach(json.putArray("files")::add);
+        json.put("seconds", job.took().toMillis() / 1e3);
+        ArrayNode findings = json.putArray("findings");
+        job.findings().forEach(one -> findings.addObject()
+                .put("id", one.id())
+                .put("kind", HumanText.word(one.kind()))
+                .put("step", one.step())
+                .put("text", one.text())
+                .put("file", one.place().file())
+                .put("line", one.place().line())
+                .put("accepted", one.acceptedBecause().orElse(null)));
+        Stream.concat(job.whyNotTried().stream(), job.notChecked().stream()).forEach(json.putArray("notChecked")::add);
+        json.set(
+                "trial",
+                results.trialOf(job)
+                        .map(trial -> TryOutput.json(job.name(), trial.result(), trial.setting(), trial.page()))
+                        .orElse(null));
+        json.set("dryRun", results.dryRunsOf(job).map(DryRunOutput::json).orElse(null));
+    }
+}
