@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Describes a fault; {@link Chaos#inject} injects it.
  *
  * <p>Each type of fault is one record with everything about it: its JSON form, what it affects, how it is drawn at random, and how it is
- * injected, proved and healed. {@link Kind} lists them; {@code docs/extending.md} says how to add one.
+ * injected, proved and healed. {@link Kind} lists them; {@code docs/internals/extending.md} says how to add one.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.CUSTOM, property = "type")
 @JsonTypeIdResolver(FaultTypeNames.class)

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Something that was observed during a run, such as a step, a fault or a new leader. {@link Timeline#record} adds the time.
  *
  * <p>The run file contains the type name of each record (kebab-case) and its component names, so they are stable; see
- * {@code docs/run-file.md}. A new type or a new optional component keeps the schema version. Removing or renaming one, a new required
+ * {@code docs/formats/run-file.md}. A new type or a new optional component keeps the schema version. Removing or renaming one, a new required
  * component and a new enum constant change it. All are immutable values.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

@@ -31,7 +31,7 @@ import picocli.CommandLine.ParentCommand;
         description = {
             "Creates a page that shows what happened in a run, and prints its path. The page is a single"
                     + " file that opens without a server or a network. Other formats are printed instead;"
-                    + " docs/summary.md describes the JSON.",
+                    + " docs/formats/summary.md describes the JSON.",
             "A run that was killed has a report too, marked as incomplete."
         },
         subcommands = {ReportCommand.Compare.class, ReportCommand.All.class},

@@ -16,7 +16,7 @@ import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
 import java.util.List;
 
-/** Writes runs as JSON; see {@code docs/summary.md} and the schema {@code summary.schema.json}. */
+/** Writes runs as JSON; see {@code docs/formats/summary.md} and the schema {@code summary.schema.json}. */
 public final class SummaryJson {
     private static final double NANOS = 1e9;
     private static final JsonMapper MAPPER = JsonMapper.builder().build();

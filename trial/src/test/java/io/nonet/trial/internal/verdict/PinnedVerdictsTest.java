@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Judges rounds that real clusters have recorded again. {@code docs/extending.md} says how to add one. */
+/** Judges rounds that real clusters have recorded again. {@code docs/internals/extending.md} says how to add one. */
 class PinnedVerdictsTest {
     @ParameterizedTest
     @MethodSource("io.nonet.trial.internal.round.SavedRounds#names")
