@@ -715,7 +715,7 @@ public sealed interface Observation {
         /**
          * Something that was found.
          *
-         * @param id stable, such as {@code two-at-once}; {@code docs/try.md} lists them
+         * @param id stable, such as {@code two-at-once}; {@code docs/findings.md} lists them
          * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
          * @param duration how long it lasted, where that is known
          */

@@ -81,7 +81,7 @@ public final class TryCommand extends CliCommand {
             names = "--against",
             paramLabel = "LIST",
             description =
-                    "Disturbances, separated by commas, or all; docs/try.md lists them. none only starts the jobs, batch jobs too. Default: killed-task,"
+                    "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs, batch jobs too. Default: killed-task,"
                             + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
                             + " lost-nomad-leader.")
     private String against = "";

@@ -188,7 +188,7 @@ final class TryOutput {
     }
 
     /**
-     * The result as JSON; {@code docs/try.md} lists its fields.
+     * The result as JSON; {@code docs/formats/try-result.md} lists its fields.
      *
      * @param job the first file or folder of the command line
      * @param page the run's report; empty if it could not be written

@@ -24,7 +24,7 @@ import java.util.Optional;
  * result.requireSurvived();
  * }</pre>
  *
- * <p>Each method but {@code run} changes this trial and returns it. Not thread-safe. {@code docs/try.md} says what a verdict means.
+ * <p>Each method but {@code run} changes this trial and returns it. Not thread-safe. {@code docs/verdict.md} says what a verdict means.
  */
 public final class Trial {
 
