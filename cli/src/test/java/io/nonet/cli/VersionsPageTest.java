@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables of {@code docs/versions.md} are those of the code. After a change, copy them from {@code cli/target/versions.md}. */
+/**
+ * The tables of {@code docs/version-differences.md} are those of the code. After a change, copy them from {@code cli/target/versions.md}.
+ */
 class VersionsPageTest {
     @Test
     void showsTheTableOfFacts() throws IOException {
@@ -40,9 +42,12 @@ class VersionsPageTest {
                 + "\n";
         Files.writeString(Path.of("target", "versions.md"), facts + settings);
 
+        assertThat(Path.of("..", "docs", "version-differences.md"))
+                .content(UTF_8)
+                .contains(facts, settings);
         assertThat(Path.of("..", "docs", "versions.md"))
                 .content(UTF_8)
-                .contains(facts, settings, VersionFacts.newestRead(Agent.CONSUL), VersionFacts.newestRead(Agent.NOMAD));
+                .contains(VersionFacts.newestRead(Agent.CONSUL), VersionFacts.newestRead(Agent.NOMAD));
     }
 
     private static String row(VersionFact fact) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of what differs between versions of Consul and Nomad; {@link JobSetting} has its rows about job files. Code that depends on a
- * version asks a row that has a name here. {@code docs/versions.md} shows the table, and {@code nonet selftest} compares it with a cluster.
+ * version asks a row that has a name here. {@code docs/version-differences.md} shows the table, and {@code nonet selftest} compares it with a cluster.
  */
 public final class VersionFacts {
     public static final VersionFact GRPC_TLS_PORT = change(
