@@ -127,7 +127,8 @@ public final class ChangedJobs {
                         ? changes.files().stream()
                                 .anyMatch(changed -> changed.startsWith(read)
                                         && !jobFiles.contains(changed)
-                                        && !changed.equals(file.path()))
+                                        && !changed.equals(file.path())
+                                        && !changed.startsWith(file.folder().resolve("runs")))
                         : isChanged(read));
     }
 

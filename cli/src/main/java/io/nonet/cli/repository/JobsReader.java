@@ -105,19 +105,19 @@ final class JobsReader {
     }
 
     private Value values(JobKey key, Consumer<Given> each) {
-        Value one = value(key, "", each);
+
         return switch (key.shape()) {
             case FLAG -> yaml.truth(truth -> each.accept(new Given("", Source.TEXT, truth.toString())));
-            case TEXT, FLAG_OR_TEXT -> one;
-            case REPEATED, JOINED -> yaml.oneOrList(one, one);
+            case TEXT, FLAG_OR_TEXT -> value(key, "", each);
+            case REPEATED, JOINED -> yaml.oneOrList(value(key, "", each), value(key, "", each));
             case NAMED -> {
                 String expected = "a mapping such as {" + key.label().replace("=", ": ") + "}";
                 // The usual error would repeat a text, which may be a secret.
-                Value refused = yaml.text(any -> {
-                    throw new TopologyException(key.name(), expected, "a text");
+                Value refused = yaml.then(yaml.anything(), () -> {
+                    throw new TopologyException(key.name(), expected, "a text or a list");
                 });
                 Value mapping = yaml.entries(expected, name -> value(key, name, each));
-                yield yaml.oneOrList(yaml.oneOrMapping(refused, mapping), yaml.oneOrMapping(refused, mapping));
+                yield yaml.oneOrMapping(refused, mapping);
             }
         };
     }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes any text so that YAML reads it as that text. */
-public final class YamlText {
+final class YamlText {
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:true|false|null|yes|no|on|off)$)[A-Za-z_][\\w./-]*+( [\\w./-]++)*+");
 
@@ -13,7 +13,7 @@ public final class YamlText {
 
     private YamlText() {}
 
-    public static String of(String text) {
+    static String of(String text) {
         if (PLAIN.matcher(text).matches()) {
             return text;
         }
@@ -31,7 +31,7 @@ public final class YamlText {
     }
 
     /** A comment of one line. */
-    public static String comment(String text) {
+    static String comment(String text) {
         return "# " + escaped(text);
     }
 

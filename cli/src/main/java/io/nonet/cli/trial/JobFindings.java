@@ -232,12 +232,21 @@ record JobFindings(
             boolean hasCluster = outcome.page().isPresent();
             return Optional.of(first(hasCluster ? Accepted.NOT_STARTED : Accepted.CANNOT_RUN, Kind.FAILURE, "", text));
         }
-        String id = result.verdict() == Verdict.VACUOUS
-                ? Findings.SKIPPED
-                : text.contains("which nobody provides") && !text.contains("may not be to blame")
-                        ? MISSING_SERVICE
-                        : INCONCLUSIVE;
-        return Optional.of(first(id, Kind.DOUBT, "", text));
+        return Optional.of(
+                first(result.verdict() == Verdict.VACUOUS ? Findings.SKIPPED : doubt(text), Kind.DOUBT, "", text));
+    }
+
+    /** The end of a trial has only its words. Those that this does not know cannot be accepted. */
+    private static String doubt(String reason) {
+        if (reason.contains("may not be to blame")) {
+            return INCONCLUSIVE;
+        }
+        if (reason.contains("which nobody provides")) {
+            return MISSING_SERVICE;
+        }
+        return reason.contains("was not asked through") && !reason.contains("Not tried")
+                ? Findings.NOT_SHOWN
+                : INCONCLUSIVE;
     }
 
     /** @param file its name; empty if it is not known */

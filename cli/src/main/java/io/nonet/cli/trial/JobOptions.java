@@ -54,17 +54,16 @@ final class JobOptions extends CommandOptions {
     @Option(
             names = "--request",
             paramLabel = "REQUEST",
-            description =
-                    "'[SERVICE] METHOD /PATH [BODY]': what clients send to a service instead of the request of its"
-                            + " check. Without SERVICE it is for --service, or the first service. @FILE as BODY reads a file."
-                            + " Repeatable.")
+            description = "'[SERVICE] METHOD /PATH [BODY]': what Nonet sends to a service instead of the request of its"
+                    + " check. Without SERVICE it is for --service, or the first service. @FILE as BODY reads a file."
+                    + " Repeatable.")
     private List<String> requests = new ArrayList<>();
 
     @Option(
             names = "--request-timeout",
             paramLabel = "TIME",
             description =
-                    "How long a client waits for an answer. Default: 3s, and for a slow service as long as it needs.")
+                    "How long Nonet waits for an answer. Default: 3s, and for a slow service as long as it needs.")
     private @Nullable Duration requestTimeout;
 
     @Option(

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "try",
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
-            "Runs job files on new clusters that fit them, and disturbs the jobs while clients send requests. Prints the result, the lines to change, and the evidence.",
+            "Runs job files on new clusters that fit them, and disturbs the jobs while it sends them requests. Prints the result, the lines to change, and the evidence.",
             "Without a file it tries all jobs of nonet.yaml, each on its own. ./nonet init writes that file.",
             "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
                     + " environment."
@@ -67,7 +67,7 @@ public final class TryCommand extends CliCommand {
     private final FixOptions fix = new FixOptions();
 
     @Mixin
-    private final JobChoice choice = new JobChoice();
+    final JobChoice choice = new JobChoice();
 
     @Mixin
     private final ReportFiles reports = new ReportFiles();
@@ -82,7 +82,7 @@ public final class TryCommand extends CliCommand {
                 .add("The jobs of nonet.yaml", "--changed --shard --render")
                 .add("Mending the files", "--fix --write")
                 .add(
-                        "What clients ask, and what counts",
+                        "What Nonet asks, and what counts",
                         "--request --request-timeout --service --check --through --cache --no-writes")
                 .add(
                         "What the job needs",
@@ -104,6 +104,10 @@ public final class TryCommand extends CliCommand {
     public Integer call() {
         job.requireValid(context);
         Optional<Repository> repository = Repository.find(context, job);
+        if (arguments.isEmpty() && repository.isEmpty()) {
+            // It may have a typing error in the key jobs.
+            var unused = job.cluster.inFile(context);
+        }
         if (arguments.isEmpty()
                 || repository.filter(found -> found.hasAll(arguments)).isPresent()) {
             return tryJobs(repository.orElseThrow(() ->

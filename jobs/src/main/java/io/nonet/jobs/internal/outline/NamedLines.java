@@ -48,37 +48,65 @@ public final class NamedLines {
     /** The lines whose names and values the message has, the likeliest first. */
     public static List<Integer> in(String text, String message) {
         List<Setting> all = settings(text);
-        Map<String, Long> names = all.stream().collect(Collectors.groupingBy(Setting::name, Collectors.counting()));
-        Map<String, Long> values = all.stream().collect(Collectors.groupingBy(Setting::value, Collectors.counting()));
-        Set<String> places = all.stream()
-                .filter(one -> PLACES.contains(one.name()))
-                .map(Setting::value)
-                .collect(Collectors.toSet());
-        String words = message.toLowerCase(Locale.ROOT);
+        Scores scores = new Scores(all, message);
         return all.stream()
-                .map(one -> {
-                    boolean isPlace = PLACES.contains(one.name());
-                    boolean hasName = !isPlace
-                            && (has(words, one.name())
-                                    || has(words, one.name().replace('_', ' '))
-                                    || has(words, one.name().replace("_", "")));
-                    // Short numbers are in every list of errors.
-                    boolean hasValue = has(words, one.value())
-                            && (hasName
-                                    || (!places.contains(one.value())
-                                            && !one.value().matches("\\d{1,2}|true|false")));
-                    int score = (hasName ? (names.getOrDefault(one.name(), 0L) == 1 ? 6 : 4) : 0)
-                            + (hasValue ? (values.getOrDefault(one.value(), 0L) == 1 ? 7 : 4) : 0);
-                    long inPlace = one.around().stream()
-                            .filter(label -> has(words, label))
-                            .count();
-                    return Map.entry(one.line(), score == 0 ? 0 : score + inPlace);
-                })
+                .map(one -> Map.entry(one.line(), scores.of(one)))
                 .filter(scored -> scored.getValue() >= LEAST_SCORE)
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(MOST_LINES)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** A name or a value counts more if the file has it only once. */
+    private static final class Scores {
+        private static final int COMMON = 4;
+        private static final int RARE_NAME = 6;
+        private static final int RARE_VALUE = 9;
+
+        private final Map<String, Long> names;
+        private final Map<String, Long> values;
+        private final Set<String> places;
+        private final String words;
+        /** With the names of Go's fields in words, such as {@code min healthy time}. */
+        private final String spelledOut;
+        /** The values that the message lists as the right ones. */
+        private final String allowed;
+
+        Scores(List<Setting> all, String message) {
+            names = all.stream().collect(Collectors.groupingBy(Setting::name, Collectors.counting()));
+            values = all.stream().collect(Collectors.groupingBy(Setting::value, Collectors.counting()));
+            places = all.stream()
+                    .filter(one -> PLACES.contains(one.name()))
+                    .map(Setting::value)
+                    .collect(Collectors.toSet());
+            words = message.toLowerCase(Locale.ROOT);
+            spelledOut = message.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ")
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("\\b(min|max)imum\\b", "$1");
+            allowed = words.contains("one of") ? words.substring(words.indexOf("one of")) : "";
+        }
+
+        long of(Setting one) {
+            if (has(allowed, one.value())) {
+                return 0;
+            }
+            boolean hasName = PLACES.contains(one.name())
+                    ? one.name().equals("name") && has(words, "name") && words.contains('"' + one.value() + '"')
+                    : has(words, one.name()) || has(spelledOut, one.name().replace('_', ' '));
+            // Short numbers are in every list of errors.
+            boolean hasValue = has(words, one.value())
+                    && (hasName
+                            || (!places.contains(one.value()) && !one.value().matches("\\d{1,2}|true|false")));
+            int score = (hasName ? (names.getOrDefault(one.name(), 0L) == 1 ? RARE_NAME : COMMON) : 0)
+                    + (hasValue ? (values.getOrDefault(one.value(), 0L) == 1 ? RARE_VALUE : COMMON) : 0);
+            return score == 0
+                    ? 0
+                    : score
+                            + one.around().stream()
+                                    .filter(label -> has(words, label))
+                                    .count();
+        }
     }
 
     private static List<Setting> settings(String text) {
