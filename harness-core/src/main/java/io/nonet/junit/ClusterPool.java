@@ -120,6 +120,11 @@ final class ClusterPool implements AutoCloseable {
         }
     }
 
+    /** Whether it would reset a cluster for this request, and launch none. Only for the thread that borrows next. */
+    boolean hasRunning(ClusterRequest request) {
+        return attached.isPresent() || (!request.fresh() && shared(request.sharingKey()).name != null);
+    }
+
     /** Waits until no other test uses the cluster, prepares it and lends it. */
     private static void lendExclusively(ReusedCluster cluster, ClusterRequest request, TestRun run) {
         cluster.inUse.acquireUninterruptibly();

@@ -103,8 +103,9 @@ public final class ClusterRun implements AutoCloseable {
      * @throws io.nonet.cluster.NotReadyException if it is not ready in time
      */
     public Cluster borrow() {
-        String what = request.fresh() ? "wait until a new cluster is ready" : "wait until the cluster is reset";
-        Duration limit = request.fresh() ? ClusterLauncher.DEFAULT_LIMIT : ClusterReset.LIMIT;
+        boolean isNew = !clusters.hasRunning(request);
+        String what = isNew ? "wait until a new cluster is ready" : "wait until the cluster is reset";
+        Duration limit = isNew ? ClusterLauncher.DEFAULT_LIMIT : ClusterReset.LIMIT;
         new Story(timeline()).await(what, limit, () -> clusters.lend(request, run));
         return run.cluster();
     }
