@@ -63,8 +63,14 @@ public record CliContext(
      * script {@code nonet} has built their image. With {@code --no-install} nothing is built.
      */
     public void buildNonDefaultImages(Topology topology) {
-        if ((topology.vault() || !topology.allVersions().equals(List.of(Versions.DEFAULT)))
-                && !"no".equals(environment.get("NONET_INSTALL"))) {
+        if (topology.vault() || !topology.allVersions().equals(List.of(Versions.DEFAULT))) {
+            buildImages(topology);
+        }
+    }
+
+    /** The same with the default image, for a command that the script has not built it for. */
+    public void buildImages(Topology topology) {
+        if (!"no".equals(environment.get("NONET_INSTALL"))) {
             engine.get().prepare(topology, terminal::say);
         }
     }

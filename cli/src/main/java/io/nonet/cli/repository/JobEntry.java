@@ -81,7 +81,7 @@ public record JobEntry(
                 Optional.ofNullable(environment.get(given.text()))
                         .filter(value -> !value.isEmpty())
                         .orElseThrow(() -> new JobFileException("The environment variable " + given.text()
-                                + " is not set. The key " + setting.key().name() + " takes a value from it."));
+                                + " is not set. Line " + setting.line() + " of nonet.yaml takes a value from it."));
         });
     }
 

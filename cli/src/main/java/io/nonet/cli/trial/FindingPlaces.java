@@ -61,6 +61,10 @@ record FindingPlaces(
         return paths.stream().map(this::fromRoot).toList();
     }
 
+    Place ofEntry() {
+        return entry.orElseGet(() -> new Place(files().get(0), 1));
+    }
+
     private String fromRoot(Path path) {
         return root.relativize(path.normalize()).toString();
     }
@@ -115,7 +119,7 @@ record FindingPlaces(
         }
         candidates.sort(Comparator.comparing(Candidate::evidence));
         if (candidates.isEmpty()) {
-            return List.of(entry.orElseGet(() -> new Place(files().get(0), 1)));
+            return List.of(ofEntry());
         }
         return Stream.concat(
                         Stream.of(candidates.get(0)), candidates.stream().filter(one -> one.evidence() != Evidence.JOB))

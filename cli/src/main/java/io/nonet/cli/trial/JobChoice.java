@@ -72,7 +72,8 @@ final class JobChoice extends CommandOptions {
             ChangedJobs changed = new ChangedJobs(file, changes.orElseThrow());
             int all = jobs.size();
             jobs = changed.among(jobs);
-            notes.add("Changed since " + revision + ": " + jobs.size() + " of " + HumanText.count(all, "job") + ".");
+            notes.add("Changed since " + revision.replaceFirst("^([0-9a-f]{12})[0-9a-f]{28,}$", "$1") + ": "
+                    + jobs.size() + " of " + HumanText.count(all, "job") + ".");
             List<String> unlisted = changed.unlisted().stream()
                     .map(path -> file.folder().relativize(path).toString())
                     .toList();

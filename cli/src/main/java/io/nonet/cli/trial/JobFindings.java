@@ -106,6 +106,19 @@ record JobFindings(
                 Duration.ZERO);
     }
 
+    /** That of a job whose settings or files cannot be read. The finding is at its entry. */
+    JobReport unreadable(String reason) {
+        JobFinding finding = new JobFinding(
+                Accepted.CANNOT_RUN,
+                Kind.FAILURE,
+                firstStep,
+                reason,
+                List.of(places.ofEntry()),
+                List.of(),
+                reason(Accepted.CANNOT_RUN, firstStep, reason));
+        return withoutRun("cannot run", List.of(finding), List.of());
+    }
+
     JobReport refused(String id, String reason) {
         return withoutRun(
                 id.equals(Accepted.RENDER_FAILED) ? "not rendered" : "cannot run",

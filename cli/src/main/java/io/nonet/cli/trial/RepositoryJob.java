@@ -138,11 +138,9 @@ final class RepositoryJob {
         }
     }
 
-    /** Its cluster before the files are parsed, with the images of that. */
+    /** Its cluster before the files are parsed. */
     Topology baseTopology() {
-        Topology base = steps.topology();
-        context.buildNonDefaultImages(base);
-        return base;
+        return steps.topology();
     }
 
     List<DryRun> dryRun(List<JobFile> files, Topology base, Machine machine) {

@@ -64,6 +64,10 @@ final class RepositoryResults {
         add(findings(entry, List.of()).notTried(why));
     }
 
+    void unreadable(JobEntry entry, String reason) {
+        add(findings(entry, List.of()).unreadable(reason));
+    }
+
     void refused(JobEntry entry, String id, String reason) {
         add(findings(entry, List.of()).refused(id, reason));
     }

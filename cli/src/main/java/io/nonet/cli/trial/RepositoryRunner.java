@@ -74,6 +74,7 @@ final class RepositoryRunner {
                 .collect(Collectors.groupingBy(Read::parser, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(alike -> {
+                    context.buildImages(alike.get(0).base());
                     try (LoneMachine lone =
                             JobCluster.start(context, alike.get(0).base())) {
                         Parallel.forEach(DryRunner.AT_ONCE, alike, one -> parse(one, lone.machine())
@@ -112,7 +113,7 @@ final class RepositoryRunner {
                 | ParameterException
                 | TopologyException
                 | TopologyFileException e) {
-            results.refused(entry, Accepted.CANNOT_RUN, Story.reason(e));
+            results.unreadable(entry, Story.reason(e));
         }
         return Optional.empty();
     }

@@ -24,20 +24,19 @@ public record RepositoryReport(List<JobReport> jobs, List<String> notes) {
         return jobs.isEmpty() ? Status.NOT_TRIED : jobs.get(0).status();
     }
 
-    /** Such as {@code 12 jobs: 1 failed, 11 passed}. */
+    /** Such as {@code 1 job failed, 11 passed}. */
     public String sentence() {
         if (jobs.isEmpty()) {
             return "no job was tried";
         }
         Map<Status, Long> counts =
                 jobs.stream().collect(Collectors.groupingBy(JobReport::status, TreeMap::new, Collectors.counting()));
-        return jobs.size()
-                + (jobs.size() == 1 ? " job: " : " jobs: ")
-                + counts.entrySet().stream()
-                        .map(count -> count.getValue() + " "
-                                + (count.getKey() == Status.ACCEPTED
-                                        ? "with accepted findings"
-                                        : count.getKey().word()))
-                        .collect(Collectors.joining(", "));
+        return counts.entrySet().stream()
+                .map(count -> count.getValue()
+                        + (count.getKey() != status() ? " " : count.getValue() == 1 ? " job " : " jobs ")
+                        + (count.getKey() == Status.ACCEPTED
+                                ? "with accepted findings"
+                                : count.getKey().word()))
+                .collect(Collectors.joining(", "));
     }
 }
