@@ -6,8 +6,8 @@ branding:
 
 inputs:
   depth:
-    description: How far to go. "dry-run" reads the job files, "start" starts the jobs, and "trial" also disturbs them.
-    default: trial
+    description: With "dry-run" it only reads the job files, and with "start" it only starts the jobs. By default nonet.yaml decides.
+    default: ""
   jobs:
     description: With "changed", a pull request tries only the jobs that it changes, and other events try all. "all" always tries all.
     default: changed

@@ -31,7 +31,6 @@ jobs:
       - id: nonet
         uses: OWNER/nonet@vX.Y.Z
         with:
-          depth: trial
           shard: ${{ matrix.shard }}/${{ strategy.job-total }}
       # Delete this step if your repository does not have code scanning.
       - if: ${{ !cancelled() && steps.nonet.outputs.sarif }}

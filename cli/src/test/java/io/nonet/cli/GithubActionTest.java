@@ -40,7 +40,7 @@ class GithubActionTest {
             environment.put(file, Files.createFile(folder.resolve(file)).toString());
         }
         environment.putAll(Map.of(
-                "INPUT_DEPTH", "trial",
+                "INPUT_DEPTH", "",
                 "INPUT_JOBS", "changed",
                 "INPUT_WORKING_DIRECTORY", "work",
                 "ACTION_REPOSITORY", "acme/nonet",
