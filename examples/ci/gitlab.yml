@@ -26,10 +26,10 @@ nonet:
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
     - >
       "$nonet" try ${base:+--changed "$base"} --shard "${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
-      --junit nonet-junit.xml --markdown nonet-summary.md
+      --junit runs/jobs.xml --markdown runs/jobs.md
   artifacts:
     when: always
     expire_in: 2 weeks
-    paths: [runs, nonet-summary.md]
+    paths: [runs]
     reports:
-      junit: nonet-junit.xml
+      junit: runs/jobs.xml
