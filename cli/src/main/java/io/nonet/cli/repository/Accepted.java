@@ -60,7 +60,7 @@ public record Accepted(List<String> findings, List<String> against, String text,
         against = List.copyOf(against);
     }
 
-    /** @param step a disturbance, or another step of a job */
+    /** Whether it accepts a finding with this id and text. The step is a disturbance, or another step of a job. */
     public boolean covers(String id, String step, String whole) {
         return findings.contains(id) && coversStep(step) && inOneLine(whole).contains(inOneLine(text));
     }

@@ -31,7 +31,7 @@ public final class ChangedJobs {
                 file.jobs().stream().flatMap(job -> job.files().stream()).collect(Collectors.toSet());
     }
 
-    /** @param jobs of the file, perhaps with more settings */
+    /** Those of these jobs of the file, which may have got more settings. */
     public List<JobEntry> among(List<JobEntry> jobs) {
         Set<String> asBefore = describedAsBefore();
         return jobs.stream()

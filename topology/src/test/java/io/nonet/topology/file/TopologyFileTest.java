@@ -198,7 +198,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks, defaults, jobs";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",

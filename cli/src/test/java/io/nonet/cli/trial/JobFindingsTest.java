@@ -1,0 +1,227 @@
+package io.nonet.cli.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.repository.Changes;
+import io.nonet.cli.repository.JobEntry;
+import io.nonet.cli.repository.UnusedAccepts;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.JobReport.Status;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.round.Findings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** How results become findings with lines, and which of them count. */
+class JobFindingsTest {
+    private static final String JOB = """
+            # The shop.
+            job "web" {
+              update {
+                max_parallel = 2
+              }
+              group "web" {
+                count = 2
+                service {
+                  port = "http"
+                }
+                task "web" {
+                  resources {
+                    memory = 1
+                  }
+                }
+              }
+            }
+            """;
+
+    private static final Advice ONE_AT_A_TIME =
+            new Advice("update", "See line 6.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}");
+
+    private TestingRepository repository;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        repository = new TestingRepository(folder);
+        repository.write("web.nomad", JOB);
+    }
+
+    @Test
+    void adviceLeadsToTheAttributeThatItWouldChange() {
+        JobReport report = tried("", Verdict.FAILED, "", failed("rolling-update", "outage", ONE_AT_A_TIME));
+
+        assertThat(report.status()).isEqualTo(Status.FAILED);
+        assertThat(report.findings().get(0).place()).isEqualTo(new Place("web.nomad", 4));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            web.nomad:7,5-10: Unsupported argument                                            | 7
+            Task group web: Task web validation failed: minimum MemoryMB value is 10; got 1   | 13
+            port label "http" referenced by services web does not exist                       | 9
+            line 11: task web has no driver                                                   | 11
+            something else                                                                    | 2
+            """)
+    void aMessageLeadsToTheLineThatItIsAbout(String message, int line) {
+        assertThat(refused(message).findings().get(0).place().line()).isEqualTo(line);
+    }
+
+    @Test
+    void aChangedLineComesBeforeAGuessButNotBeforeTheParser() {
+        repository.commit();
+        repository.write("web.nomad", JOB.replace("The shop", "A comment").replace("count = 2", "count = 0"));
+
+        assertThat(refused("port label \"http\"").findings().get(0).places())
+                .extracting(Place::line)
+                .startsWith(7, 9);
+        assertThat(refused("web.nomad:13,1-2: Wrong").findings().get(0).place().line())
+                .isEqualTo(13);
+    }
+
+    @Test
+    void acceptsAFindingOnlyInItsDisturbance() {
+        String accept = "{finding: outage, against: lost-client, reason: One instance.}";
+
+        assertThat(tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"))
+                        .status())
+                .isEqualTo(Status.ACCEPTED);
+        assertThat(tried(accept, Verdict.FAILED, "", failed("lost-client", "writes-lost"))
+                        .status())
+                .isEqualTo(Status.FAILED);
+        JobReport both =
+                tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"), failed("killed-task", "outage"));
+        assertThat(both.steps().stream().map(both::status)).containsExactly(Status.ACCEPTED, Status.FAILED);
+    }
+
+    @Test
+    void anAcceptedFailureDoesNotHideWhatWasNotTried() {
+        JobReport report = tried(
+                "{finding: outage, reason: So.}",
+                Verdict.FAILED,
+                "\nNot tried, since the trial ended before: drained-client.",
+                failed("lost-client", "outage"));
+
+        assertThat(report.status()).isEqualTo(Status.INCONCLUSIVE);
+    }
+
+    @Test
+    void aJobThatNobodyAskedCanBeAcceptedAndABusyHostCannot() {
+        String accept = "{finding: [not-checked, outage], reason: So.}";
+
+        assertThat(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("not-checked"))
+                        .status())
+                .isEqualTo(Status.ACCEPTED);
+        assertThat(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("cluster-trouble"))
+                        .status())
+                .isEqualTo(Status.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Verdict.class, names = "PASSED", mode = EnumSource.Mode.EXCLUDE)
+    void noVerdictButAPassIsWithoutAnOpenFinding(Verdict verdict) {
+        assertThat(tried("", verdict, "").findings()).anyMatch(JobFinding::isOpen);
+        assertThat(tried("", verdict, "", passed("killed-task")).findings()).anyMatch(JobFinding::isOpen);
+    }
+
+    @Test
+    void pointsOutAnAcceptedFindingOnlyIfTheRunWouldHaveShownIt() {
+        String accept = "{finding: outage, against: lost-client, reason: So.}";
+
+        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("lost-client"))))
+                .containsExactly(new Place("nonet.yaml", 3));
+        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("lost-client")), "--stand-ins"))
+                .isEmpty();
+        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("killed-task"))))
+                .isEmpty();
+        assertThat(unused(tried(accept, Verdict.PASSED, ""))).isEmpty();
+        assertThat(unused(tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"))))
+                .isEmpty();
+        assertThat(unused(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("cluster-trouble"))))
+                .isEmpty();
+    }
+
+    private List<Place> unused(JobReport report, String... options) {
+        Repository opened = repository.open(options);
+        JobReport told = new UnusedAccepts(opened.file.jobs(), opened.given, Map.of("web", report))
+                .addTo(opened.file.jobs().get(0), line -> new Place("nonet.yaml", line));
+        assertThat(told.status()).isEqualTo(report.status());
+        return told.findings().stream()
+                .filter(one -> one.kind() == Kind.WARNING)
+                .map(JobFinding::place)
+                .toList();
+    }
+
+    private JobReport refused(String message) {
+        return findings("").of(List.of(DryRun.refused("web.nomad", message)));
+    }
+
+    /** @param more the lines of the reason after those for the disturbances */
+    private JobReport tried(String accept, Verdict verdict, String more, JobTried... results) {
+        String reason = Stream.of(results)
+                .filter(one -> one.verdict() != Verdict.PASSED)
+                .map(one -> "\n  - " + one.disturbance() + ": " + one.reason())
+                .collect(Collectors.joining("", "The result:", more));
+        TrialOutcome outcome = new TrialOutcome(
+                new TrialResult(verdict, reason, List.of(results), List.of()),
+                new TryOutput.Setting(List.of(), results.length == 0),
+                Optional.of(Path.of("runs/one/report.html")),
+                ExitCode.of(verdict),
+                Optional.empty());
+        return findings(accept).of(outcome, Duration.ZERO);
+    }
+
+    private JobFindings findings(String accept) {
+        repository.write("nonet.yaml", "jobs:\n  web: {files: web.nomad,\n    accept: [" + accept + "]}");
+        JobEntry entry = repository.chosen().get(0);
+        Path folder = repository.folder;
+        FindingPlaces places =
+                new FindingPlaces(folder, folder, entry.files(), false, Optional.empty(), Changes.uncommitted(folder));
+        return new JobFindings("web", places, entry.accepted(), JobReport.START, List.of());
+    }
+
+    private static JobTried passed(String disturbance) {
+        return result(disturbance, Verdict.PASSED, List.of(), List.of());
+    }
+
+    private static JobTried failed(String disturbance, String id, Advice... advice) {
+        return result(disturbance, Verdict.FAILED, List.of(Findings.failure(id, "It was down.")), List.of(advice));
+    }
+
+    private static JobTried doubtful(String id) {
+        return result("lost-client", Verdict.INCONCLUSIVE, List.of(Findings.note(id, "Who knows.")), List.of());
+    }
+
+    private static JobTried result(String disturbance, Verdict verdict, List<Finding> findings, List<Advice> advice) {
+        return new JobTried(
+                disturbance,
+                verdict,
+                "Why.",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                advice,
+                Optional.of(new Details("web", "web.nomad", List.of(), List.of(), findings, List.of())));
+    }
+}

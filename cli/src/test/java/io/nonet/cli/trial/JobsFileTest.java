@@ -1,0 +1,266 @@
+package io.nonet.cli.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.cli.repository.Accepted;
+import io.nonet.cli.repository.FirstFile;
+import io.nonet.cli.repository.FirstFile.Examined;
+import io.nonet.cli.repository.JobEntry;
+import io.nonet.cli.repository.JobKey;
+import io.nonet.cli.repository.JobsFile;
+import io.nonet.cli.repository.JobsSchema;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.workload.Substitutes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** How {@code nonet.yaml} becomes the options of its jobs. */
+class JobsFileTest {
+    private static final String WHOLE = """
+            acl: true
+            defaults:
+              stand-ins: true
+              max-outage: 60s
+              var: {a: 1, b: 2}
+              var-file: all.vars
+              request: GET /all
+            jobs:
+              web:
+                files: web.nomad
+                stand-ins: false
+                against: [rolling-update, killed-task]
+                var: {b: 3, c: {env: C}}
+                var-file:
+                request: [GET /web]
+                accept:
+                  - {finding: outage, against: killed-task, reason: It is so.}
+              rest:
+                each: "**/*.nomad"
+            """;
+
+    private TestingRepository repository;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        repository = new TestingRepository(folder);
+        repository.jobs("web.nomad", "db.nomad", "tools/deep/clean.nomad");
+    }
+
+    @Test
+    void aJobAddsToTheDefaultsAndTheCommandLineToBoth() {
+        repository.write("nonet.yaml", WHOLE);
+
+        assertThat(repository.chosen("--var", "a=9", "--max-outage=5s").get(0).arguments(Map.of("C", "x=y z")))
+                .containsExactly(
+                        "--against=rolling-update,killed-task",
+                        "--max-outage=5s",
+                        "--request=GET /all",
+                        "--request=GET /web",
+                        "--var=b=3",
+                        "--var=c=x=y z",
+                        "--var=a=9");
+    }
+
+    @Test
+    void aPatternTakesEachFileThatNoOtherEntryHas() {
+        repository.write("nonet.yaml", WHOLE);
+
+        List<JobEntry> jobs = repository.chosen();
+
+        assertThat(jobs).extracting(JobEntry::name).containsExactly("web", "db", "tools/deep/clean");
+        assertThat(jobs.get(1).arguments(Map.of()))
+                .contains("--stand-ins", "--var-file=" + repository.folder.resolve("all.vars"));
+    }
+
+    @Test
+    void everyOptionAboutAJobHasAKeyThatSetsIt() {
+        List<JobKey> keys = Repository.keys(repository.context());
+        assertThat(keys).hasSizeGreaterThan(40).extracting(JobKey::name).doesNotContain("json", "cluster", "fix");
+        for (JobKey key : keys) {
+            String one = !key.choices().isEmpty()
+                    ? key.choices().get(0)
+                    : key.label().equals("N") ? "2" : "2s";
+            String value =
+                    switch (key.shape()) {
+                        case FLAG, FLAG_OR_TEXT -> "true";
+                        case NAMED -> "{a/b: " + (key.name().equals("secret") ? "{env: S}" : one) + "}";
+                        default -> one;
+                    };
+            repository.write("nonet.yaml", "jobs: {web: {files: web.nomad, " + key.name() + ": " + value + "}}");
+            Repository opened = repository.open();
+
+            JobOptions options = opened.parse(opened.file.jobs().get(0).arguments(Map.of("S", "s")));
+
+            assertThat(options.commandLine().getParseResult().matchedOptions())
+                    .extracting(OptionSpec::longestName)
+                    .containsExactly("--" + key.name());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            max-outag: 5s                                  | did you mean max-outage?
+            max-outage: soon                               | soon
+            hold: 2h                                       | hold
+            parallel: 0                                    | parallel
+            request: /health                               | request
+            against: [rolling-updat]                       | did you mean rolling-update?
+            against: [release]                             | from
+            stand-ins: yes please                          | true or false
+            layout: four                                   | three
+            volume-on: {data: some}                        | shared
+            var: {a: {env: A, file: a}}                    | both
+            each: db.nomad                                 | both
+            reads: "[a"                                    | pattern
+            accept: [{finding: outage}]                    | no reason
+            accept: [{finding: outages, reason: So.}]      | did you mean outage?
+            accept: [{finding: inconclusive, reason: So.}] | found inconclusive
+            """)
+    void refusesAWrongSettingWithItsLine(String setting, String words) {
+        repository.write("nonet.yaml", "jobs:\n  db: {files: db.nomad}\n  web: {files: web.nomad, " + setting + "}\n");
+
+        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
+        assertThat(repository.terminal.said()).contains("nonet.yaml:3:", words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{kv/a/b: hunter2}", "kv/a/b=hunter2", "[kv/a/b=hunter2]"})
+    void refusesASecretInTheFileWithoutRepeatingIt(String value) {
+        repository.write("nonet.yaml", "jobs:\n  web: {files: web.nomad, secret: " + value + "}\n");
+
+        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
+        assertThat(repository.terminal.said()).contains("nonet.yaml:2:").doesNotContain("hunter2");
+    }
+
+    @Test
+    void readsAFileAsWindowsSavesIt() throws IOException {
+        repository.write("nonet.yaml", WHOLE);
+        List<JobEntry> usual = repository.chosen();
+        Files.writeString(
+                repository.folder.resolve("nonet.yaml"),
+                "\ufeff" + WHOLE.replace("\n", "\r\n"),
+                StandardCharsets.UTF_16LE);
+
+        assertThat(repository.chosen()).isEqualTo(usual);
+    }
+
+    @Test
+    void suggestsTheKeyJobsForATypingError() {
+        repository.write("nonet.yaml", "job: {web: {files: web.nomad}}");
+
+        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
+        assertThat(repository.terminal.said()).contains("nonet.yaml:1:", "did you mean jobs?");
+    }
+
+    @Test
+    void aDamagedFileIsReadOrRefusedWithALine() {
+        Random random = new Random(63);
+        List<JobKey> keys = Repository.keys(repository.context());
+        int refused = 0;
+        for (int i = 0; i < 400; i++) {
+            int at = random.nextInt(WHOLE.length());
+            String signs = " \n:-[]{}*&!'\"#,x";
+            repository.write(
+                    "nonet.yaml",
+                    WHOLE.substring(0, at)
+                            + signs.charAt(random.nextInt(signs.length()))
+                            + WHOLE.substring(Math.min(WHOLE.length(), at + random.nextInt(8))));
+            try {
+                JobsFile.read(repository.folder.resolve("nonet.yaml"), "nonet.yaml", keys);
+            } catch (WrongFileException e) {
+                assertThat(e).hasMessageMatching("(?s)nonet.yaml:\\d+:.*");
+                refused++;
+            }
+        }
+        assertThat(refused).isBetween(100, 399);
+    }
+
+    @Test
+    void theSchemaHasTheKeysThatTheFileTakes() throws IOException {
+        JsonNode schema = new ObjectMapper().readTree(JobsSchema.of(Repository.keys(repository.context())));
+
+        assertThat(schema.at("/properties").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrderElementsOf(knownKeys("?"));
+        assertThat(schema.at("/properties/groups/additionalProperties/properties")
+                        .fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrderElementsOf(knownKeys("groups: {a: {?}}"));
+        assertThat(schema.at("/properties/jobs/additionalProperties/properties").fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrderElementsOf(knownKeys("jobs: {a: {?}}"));
+    }
+
+    /** Those that the error for an unknown key in place of the question mark lists. */
+    private List<String> knownKeys(String text) {
+        repository.write("nonet.yaml", text.replace("?", "zzzz: 1"));
+        repository.run("try", "web.nomad");
+        return List.of(repository
+                .terminal
+                .said()
+                .replaceFirst("(?s).*one of the keys (.*?), found.*", "$1")
+                .split(", ", -1));
+    }
+
+    @Test
+    void theManualHasTheSchema() throws IOException {
+        assertThat(repository.run("init", "--schema")).isEqualTo(ExitCode.OK);
+        assertThat(Files.readString(Path.of("../docs/reference/nonet.schema.json")))
+                .as("renew it with ./nonet init --schema > docs/reference/nonet.schema.json")
+                .isEqualTo(repository.terminal.printed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nonet.yaml", "nonet.yml"})
+    void initReplacesNoFile(String name) {
+        repository.write(name, "acl: true");
+
+        assertThat(repository.run("init")).isEqualTo(ExitCode.USAGE);
+        assertThat(repository.folder.resolve(name)).hasContent("acl: true");
+        assertThat(repository.folder.resolve(FirstFile.SCHEMA)).doesNotExist();
+    }
+
+    @Test
+    void theFirstFileNamesEachJobOnceAndAcceptsOnlyWhatItFound() {
+        DryRun sound =
+                new DryRun("", Optional.empty(), Optional.empty(), List.of(), Substitutes.NONE, List.of(), List.of());
+        DryRun broken = DryRun.refused(
+                "", "Failed to parse:\na/web.nomad:4,3-9: Unsupported argument; An argument named \"x\"");
+        repository.write(
+                "nonet.yaml",
+                new FirstFile(List.of(
+                                new Examined("a/web.nomad", broken, broken),
+                                new Examined("b/web.nomad", sound, sound),
+                                new Examined("b/web.nomad.j2", sound, sound),
+                                new Examined("db/nomad.job", broken, sound)))
+                        .text());
+
+        List<JobEntry> jobs = repository.chosen();
+
+        assertThat(jobs).extracting(JobEntry::name).containsExactly("a/web", "b/web", "./b/web.nomad.j2", "db");
+        assertThat(jobs.get(3).accepted()).isEmpty();
+        Accepted accepted = jobs.get(0).accepted().get(0);
+        assertThat(accepted.covers(
+                        "cannot-run", "start", broken.missing().get(0).replace(":4,", ":7,")))
+                .isTrue();
+        assertThat(accepted.covers("cannot-run", "start", "Failed to parse:\na/web.nomad:4,3-9: Unclosed block"))
+                .isFalse();
+    }
+}

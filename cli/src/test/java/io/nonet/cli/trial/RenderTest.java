@@ -1,0 +1,72 @@
+package io.nonet.cli.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.scenarios.workload.JobFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RenderTest {
+    private TestingRepository repository;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        repository = new TestingRepository(folder);
+        repository.write("a b.tpl", "job \"NAME\" {}");
+    }
+
+    @Test
+    void theOutputOfTheCommandIsTheJob() {
+        repository.write("nonet.yaml", "jobs: {web: {files: a b.tpl, render: 'sed s/NAME/web/ \"$NONET_FILE\"'}}");
+
+        List<JobFile> files =
+                new RepositoryJob(repository.open(), repository.chosen().get(0), false).readFiles();
+
+        assertThat(files.get(0).hcl().strip()).isEqualTo("job \"web\" {}");
+        assertThat(repository.terminal.said()).contains("sed s/NAME/web/");
+    }
+
+    @Test
+    void aDryRunRunsNoCommandUnlessAskedAndDoesNotCallTheJobPassed() {
+        repository.write("nonet.yaml", "jobs: {web: {files: a b.tpl, render: touch ran}}");
+
+        assertThat(repository.run("try", "--dry-run", "--junit", "junit.xml")).isEqualTo(ExitCode.OK);
+        assertThat(repository.folder.resolve("ran")).doesNotExist();
+        assertThat(repository.folder.resolve("junit.xml")).content().contains("<skipped");
+
+        assertThat(repository.run("try", "--dry-run", "--render")).isEqualTo(ExitCode.FAILED);
+        assertThat(repository.folder.resolve("ran")).exists();
+    }
+
+    @Test
+    void aFailingJobShowsWhyWithoutSecretsAndTheOthersGoOn() throws IOException {
+        repository.write("password", "hunter2-hunter2\n");
+        repository.write("nonet.yaml", """
+                jobs:
+                  unset: {files: a b.tpl, var: {a: {env: NOT_SET}}}
+                  first:
+                    files: a b.tpl
+                    render: echo "no $((6 * 7)) for $(cat password)" >&2; exit 3
+                    secret: {kv/a/b: {file: password}}
+                  missing: {files: gone.nomad}
+                """);
+
+        assertThat(repository.run("try", "--json")).isEqualTo(ExitCode.FAILED);
+
+        JsonNode jobs =
+                new ObjectMapper().readTree(repository.terminal.printed()).path("jobs");
+        assertThat(jobs.findValuesAsText("id")).containsExactly("cannot-run", "render-failed", "cannot-run");
+        assertThat(jobs.at("/1/findings/0/text").asText()).contains("exit code 3", "no 42 for");
+        assertThat(jobs.at("/2/findings/0/line").asInt()).isEqualTo(7);
+        assertThat(repository.terminal.printed() + repository.terminal.said())
+                .contains("NOT_SET")
+                .doesNotContain("hunter2");
+    }
+}
