@@ -35,6 +35,8 @@
                 <include>docs/**</include>
                 <!-- The files that the README and the docs use in their commands. -->
                 <include>examples/*.yaml</include>
+                <include>examples/*.hcl</include>
+                <include>examples/ci/**</include>
                 <include>examples/own-job-test/pom.xml</include>
                 <include>examples/own-job-test/*.hcl</include>
                 <include>examples/own-job-test/src/**</include>
