@@ -1,0 +1,29 @@
+package io.nonet.cli;
+
+/** Turns the plain text of help and schemas into Markdown that shows the same. */
+final class Markdown {
+    private Markdown() {}
+
+    /** Text for a cell of a table. */
+    static String cell(String text) {
+        return escaped(text.strip().replaceAll("\\s+", " "));
+    }
+
+    /** A paragraph for each line. Lines that are indented keep their layout. */
+    static String paragraphs(String text) {
+        StringBuilder markdown = new StringBuilder();
+        boolean isLaidOut = false;
+        for (String line : text.lines().filter(one -> !one.isBlank()).toList()) {
+            if (line.startsWith(" ") != isLaidOut) {
+                isLaidOut = !isLaidOut;
+                markdown.append(isLaidOut ? "\n```text\n" : "```\n");
+            }
+            markdown.append(isLaidOut ? line : "\n" + escaped(line)).append('\n');
+        }
+        return markdown + (isLaidOut ? "```\n" : "");
+    }
+
+    private static String escaped(String text) {
+        return text.replaceAll("[\\\\|*<$~]", "\\\\$0");
+    }
+}
