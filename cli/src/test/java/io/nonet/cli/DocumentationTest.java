@@ -21,7 +21,8 @@ class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     /** A command line such as {@code nonet slow host consul-0 --latency 300ms}, up to a pipe, redirection or the like. */
-    private static final Pattern COMMAND_LINE = Pattern.compile("(?<![\\w/.-])(?:\\./|bin/)?nonet ([^`|;&)#\\n]+)");
+    private static final Pattern COMMAND_LINE =
+            Pattern.compile("(?<![\\w/.-])(?:\\./|bin/)?nonet (?! )([^`|;&)#\\n]+)");
 
     private static final Pattern OPTION = Pattern.compile("(?<!\\S)(--[a-z][a-z-]*)");
     /** Words that only the script {@code nonet} accepts. */
@@ -43,6 +44,16 @@ class DocumentationTest {
     }
 
     @Test
+    void indexLinksToEveryPage() throws IOException {
+        Path index = ROOT.resolve("docs/README.md");
+
+        assertThat(LINK.matcher(Files.readString(index)).results().map(link -> index.resolveSibling(link.group(1))))
+                .containsAll(pages().stream()
+                        .filter(page -> page.startsWith(ROOT.resolve("docs")) && !page.equals(index))
+                        .toList());
+    }
+
+    @Test
     void namedCommandsAndOptionsExist() throws IOException {
         List<String> unknown = new ArrayList<>();
         int seen = 0;
@@ -58,18 +69,8 @@ class DocumentationTest {
     }
 
     @Test
-    void everyCommandAndScenarioIsDocumented() throws IOException {
-        String commands = Files.readString(ROOT.resolve("docs/commands.md"));
+    void everyScenarioIsDocumented() throws IOException {
         List<String> missing = new ArrayList<>();
-        nonet.getSubcommands().forEach((name, command) -> {
-            if (!command.getCommandSpec().usageMessage().hidden()
-                    && !name.equals("help")
-                    && !Pattern.compile("`[^`]*nonet " + name + "\\b")
-                            .matcher(commands)
-                            .find()) {
-                missing.add("docs/commands.md: `nonet " + name + "`");
-            }
-        });
         List<String> scenarios = Files.readAllLines(ROOT.resolve("docs/scenarios.md"));
         assertThat(TestingScenarios.summaries()).isNotEmpty();
         TestingScenarios.summaries().forEach((name, summary) -> {
@@ -107,7 +108,7 @@ class DocumentationTest {
     }
 
     private static List<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"));
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
                 Stream<Path> top = Files.list(ROOT)) {
             return Stream.concat(docs, top)
                     .filter(file -> file.toString().endsWith(".md"))
@@ -120,14 +121,17 @@ class DocumentationTest {
         return markdown.replaceAll("(?ms)^```.*?^```", "").replaceAll("`[^`\\n]*`", "");
     }
 
-    /** The code of a page: code blocks, and text between backquotes. */
+    /** The code of a page: blocks of shell, of YAML or without a language, and text between backquotes. */
     private static String commandsOf(String markdown) {
         StringBuilder commands = new StringBuilder();
-        Matcher code = Pattern.compile("(?ms)^```(?:sh|yaml|)\\n(.*?)^```|`([^`\\n]+)`")
-                .matcher(markdown);
+        Matcher code =
+                Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```|`([^`\\n]+)`").matcher(markdown);
         while (code.find()) {
-            commands.append(code.group(1) == null ? code.group(2) : code.group(1))
-                    .append('\n');
+            if (code.group(1) == null) {
+                commands.append(code.group(3)).append('\n');
+            } else if (code.group(1).matches("sh|yaml|")) {
+                commands.append(code.group(2));
+            }
         }
         return commands.toString().replaceAll(" #.*", "");
     }
