@@ -115,7 +115,7 @@ class RepositoryIT {
     /** Whether each run has launched its cluster. */
     private List<Boolean> launchesOfRuns() throws IOException {
         try (Stream<Path> files = Files.find(folder.resolve("runs"), 2, (file, any) -> file.endsWith("run.json"))) {
-            return files.map(file -> InputFile.text(file).contains("nonet-test-"))
+            return files.map(file -> InputFile.text(file).contains("a new cluster"))
                     .toList();
         }
     }

@@ -20,12 +20,15 @@ public record Accepted(List<String> findings, List<String> against, String text,
 
     public static final String RENDER_FAILED = "render-failed";
     public static final String NOT_STARTED = "not-started";
+    /** This computer lacks something that the job needs, such as an image. */
+    public static final String UNSUPPORTED = "unsupported";
 
-    /** Those that are about a job, and so are there again in the next run. The fault of a host or of a cluster is not. */
+    /** Those that are about a job, and so are there again in the next run. A busy host or a failed cluster is not. */
     public static final List<String> IDS = List.of(
             CANNOT_RUN,
             RENDER_FAILED,
             NOT_STARTED,
+            UNSUPPORTED,
             "failed-requests",
             "outage",
             "not-back",
@@ -77,7 +80,7 @@ public record Accepted(List<String> findings, List<String> against, String text,
                 .findFirst()
                 .orElseGet(() -> whole.lines().findFirst().orElse(""));
         return inOneLine(line.replaceFirst(place, "").replaceFirst("^.*?\\bline \\d+: ", ""))
-                .replaceFirst("(?<=.{20})(\\. |; |, but ).*", "")
+                .replaceFirst("(?<=.{20})(\\. |; |, but |, which ).*", "")
                 .replaceFirst("^(.{120}\\S*) .*", "$1");
     }
 

@@ -77,7 +77,7 @@ public record UnusedAccepts(List<JobEntry> jobs, List<Setting> given, Map<String
             case Accepted.CANNOT_RUN ->
                 !has.test(Accepted.RENDER_FAILED)
                         && report.findings().stream().noneMatch(one -> one.id().equals(id) && one.isOpen());
-            case Accepted.NOT_STARTED -> hasStarted;
+            case Accepted.NOT_STARTED, Accepted.UNSUPPORTED -> hasStarted;
             default ->
                 hasStarted
                         && (accepted.against().isEmpty()

@@ -245,8 +245,10 @@ record JobFindings(
             boolean hasCluster = outcome.page().isPresent();
             return Optional.of(first(hasCluster ? Accepted.NOT_STARTED : Accepted.CANNOT_RUN, Kind.FAILURE, "", text));
         }
-        return Optional.of(
-                first(result.verdict() == Verdict.VACUOUS ? Findings.SKIPPED : doubt(text), Kind.DOUBT, "", text));
+        String id = outcome.exitCode() == ExitCode.UNUSABLE
+                ? Accepted.UNSUPPORTED
+                : result.verdict() == Verdict.VACUOUS ? Findings.SKIPPED : doubt(text);
+        return Optional.of(first(id, Kind.DOUBT, "", text));
     }
 
     /** The end of a trial has only its words. Those that this does not know cannot be accepted. */

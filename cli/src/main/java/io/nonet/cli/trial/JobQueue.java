@@ -71,6 +71,10 @@ final class JobQueue {
             starts.stream()
                     .filter(turn -> results.isUnexplained(turn.ready().job()))
                     .forEach(alone::add);
+            if (!alone.isEmpty()) {
+                context.terminal()
+                        .say("Starting " + HumanText.count(alone.size(), "job") + " without a verdict again, alone");
+            }
         }
         jobs.stream()
                 .filter(job -> !job.trial().onlyStarts())

@@ -92,7 +92,9 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
         Map<List<String>, List<String>> steps = new LinkedHashMap<>();
         for (JobFinding one : findings) {
             if (one.isOpen() && Accepted.IDS.contains(one.id())) {
-                String text = one.id().equals(Accepted.CANNOT_RUN) ? Accepted.partOf(one.text()) : "";
+                String text = List.of(Accepted.CANNOT_RUN, Accepted.UNSUPPORTED).contains(one.id())
+                        ? Accepted.partOf(one.text())
+                        : "";
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
                     own.add(one.step());

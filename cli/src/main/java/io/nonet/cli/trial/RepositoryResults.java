@@ -128,7 +128,9 @@ final class RepositoryResults {
         return switch (report.status()) {
             case FAILED -> ExitCode.FAILED;
             case INCONCLUSIVE ->
-                trials.values().stream()
+                report.jobs().stream()
+                        .filter(job -> job.status() == Status.INCONCLUSIVE)
+                        .flatMap(job -> trialOf(job).stream())
                         .mapToInt(TrialOutcome::exitCode)
                         .filter(code -> code == ExitCode.UNUSABLE || code == ExitCode.INTERNAL)
                         .max()

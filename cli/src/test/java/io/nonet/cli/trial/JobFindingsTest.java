@@ -136,6 +136,13 @@ class JobFindingsTest {
                 .isEqualTo(Status.INCONCLUSIVE);
     }
 
+    @Test
+    void whatThisComputerLacksCanBeAccepted() {
+        assertThat(tried("{finding: unsupported, reason: No registry.}", Verdict.UNSUPPORTED, "")
+                        .status())
+                .isEqualTo(Status.ACCEPTED);
+    }
+
     @ParameterizedTest
     @EnumSource(value = Verdict.class, names = "PASSED", mode = EnumSource.Mode.EXCLUDE)
     void noVerdictButAPassIsWithoutAnOpenFinding(Verdict verdict) {
