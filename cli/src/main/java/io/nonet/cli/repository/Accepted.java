@@ -3,7 +3,6 @@ package io.nonet.cli.repository;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -72,19 +71,7 @@ public record Accepted(List<String> findings, List<String> against, String text,
         return against.isEmpty() || against.contains(step);
     }
 
-    /** The part of a finding's text that stays the same on another computer, and when other lines of its file change. */
-    public static String partOf(String whole) {
-        String place = "^\\S+:\\d+,[\\d,-]+: ";
-        String line = whole.lines()
-                .filter(Pattern.compile(place).asPredicate())
-                .findFirst()
-                .orElseGet(() -> whole.lines().findFirst().orElse(""));
-        return inOneLine(line.replaceFirst(place, "").replaceFirst("^.*?\\bline \\d+: ", ""))
-                .replaceFirst("(?<=.{20})(\\. |; |, but |, which ).*", "")
-                .replaceFirst("^(.{120}\\S*) .*", "$1");
-    }
-
-    private static String inOneLine(String words) {
+    static String inOneLine(String words) {
         return words.strip().replaceAll("\\s+", " ");
     }
 

@@ -59,7 +59,7 @@ public final class ChangedJobs {
                     || !topology(old.get(), file.folder(), any -> {}).equals(topology)) {
                 return Set.of();
             }
-            Set<List<Object>> before = (old.get().equals(text) ? file : file.withText(old.get()))
+            Set<List<Object>> before = (old.get().equals(text) ? file : file.withText(old.get(), false))
                     .jobs().stream().map(JobEntry::meaning).collect(Collectors.toSet());
             return file.jobs().stream()
                     .filter(job -> before.contains(job.meaning()))
@@ -82,10 +82,15 @@ public final class ChangedJobs {
         Stream<Path> ofSettings = job.settings().values().stream()
                 .flatMap(setting -> setting.paths().stream())
                 .map(Path::of);
-        return Stream.of(job.files().stream(), ofSettings, namedInTexts(job))
+        return Stream.of(
+                                job.files().stream(),
+                                ofSettings,
+                                wordsOf(job).flatMap(word -> resolve(file.folder(), word).stream()))
                         .flatMap(some -> some)
                         .anyMatch(this::isChanged)
-                || job.reads().stream()
+                || Stream.concat(
+                                job.reads().stream(),
+                                wordsOf(job).filter(word -> word.matches("[\\w./*?-]*[*?][\\w./*?-]*")))
                         .map(pattern -> new FilePattern(file.folder(), pattern))
                         .anyMatch(pattern -> changes.files().stream().anyMatch(pattern::matches))
                 || job.texts("config").stream().anyMatch(named -> configuresAChange(Path.of(named)))
@@ -103,13 +108,14 @@ public final class ChangedJobs {
     }
 
     /** Any word of a command or a request may be a file, as in {@code -var-file=values.yaml} and {@code @body.json}. */
-    private Stream<Path> namedInTexts(JobEntry job) {
+    private static Stream<String> wordsOf(JobEntry job) {
         return Stream.concat(
                         job.render().stream(),
                         Stream.of("check", "request", "from").flatMap(key -> job.texts(key).stream()))
-                .flatMap(text -> Stream.of(text.split("[\\s=@<>|;&()'\"]+", -1)))
-                .filter(word -> !word.matches("[./]*") && !word.startsWith("/"))
-                .flatMap(word -> resolve(file.folder(), word).stream());
+                .map(text -> text.replaceAll("\\$(PWD|\\{PWD})\"?/", ""))
+                .flatMap(text ->
+                        Stream.of("[\\s=@<>|;&()'\"]+", "['\"]").flatMap(between -> Stream.of(text.split(between, -1))))
+                .filter(word -> !word.matches("[./*]*") && !word.startsWith("/"));
     }
 
     /** By {@code file()} and its like. A folder that it may read does not stand for the other jobs in it. */

@@ -2,7 +2,11 @@ package io.nonet.cli.repository;
 
 import io.nonet.cli.command.Git;
 import io.nonet.cli.command.Git.Answer;
+import io.nonet.cli.command.InputFile;
+import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.scenarios.workload.JobFileException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -83,6 +87,24 @@ public final class Changes {
     /** Absolute; also those that were removed. A submodule is one entry. */
     Set<Path> files() {
         return files;
+    }
+
+    /** A file that a job file names in {@code file()}, and that is gone. Empty if the job may expect that. */
+    public Optional<Path> removedButReadBy(Path job) {
+        List<Path> removed = files.stream()
+                .filter(file -> !Files.exists(file) && file.startsWith(job.resolveSibling("")))
+                .toList();
+        try {
+            String text = removed.isEmpty() ? "" : InputFile.text(job).replaceAll("(?m)^\\s*(#|//).*", "");
+            List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
+            return removed.stream()
+                    .filter(file -> read.stream().anyMatch(named -> named.replaceFirst("^\\./", "")
+                            .equals(job.resolveSibling("").relativize(file).toString())))
+                    .findFirst();
+        } catch (WrongFileException e) {
+            // Whoever reads the job says so.
+            return Optional.empty();
+        }
     }
 
     /** Empty if that commit does not have the file. */

@@ -76,7 +76,8 @@ public record FirstFile(List<Examined> files) {
         if (!always.isEmpty()) {
             lines.add("accept:");
             always.stream()
-                    .map(Accepted::partOf)
+                    .flatMap(lack -> FindingText.errors(lack).stream())
+                    .map(FindingText::partOf)
                     .distinct()
                     .flatMap(part -> new Accepted(
                                     List.of(Accepted.CANNOT_RUN),

@@ -1,10 +1,12 @@
 package io.nonet.cli.repository;
 
 import io.nonet.cli.command.InputFile;
+import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.repository.Setting.Given;
 import io.nonet.cli.repository.Setting.Source;
 import io.nonet.scenarios.workload.JobFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -73,16 +75,36 @@ public record JobEntry(
      * @throws WrongFileException if a file cannot be read
      */
     public List<String> arguments(Map<String, String> environment) {
-        return arguments((setting, given) -> switch (given.source()) {
-            case TEXT -> given.text();
-            case FILE -> InputFile.text(Path.of(given.text())).replaceFirst("\\r?\\n\\z", "");
+        return arguments((setting, given) -> value(given, environment)
+                .orElseThrow(() -> new JobFileException("The environment variable " + given.text()
+                        + " is not set. Line " + setting.line() + " of nonet.yaml takes a value from it.")));
+    }
+
+    private static Optional<String> value(Given given, Map<String, String> environment) {
+        return switch (given.source()) {
+            case TEXT -> Optional.of(given.text());
+            case FILE -> Optional.of(InputFile.text(Path.of(given.text())).replaceFirst("\\r?\\n\\z", ""));
             // CI gives an empty value for a secret that it withholds.
             case ENVIRONMENT ->
-                Optional.ofNullable(environment.get(given.text()))
-                        .filter(value -> !value.isEmpty())
-                        .orElseThrow(() -> new JobFileException("The environment variable " + given.text()
-                                + " is not set. Line " + setting.line() + " of nonet.yaml takes a value from it."));
-        });
+                Optional.ofNullable(environment.get(given.text())).filter(value -> !value.isEmpty());
+        };
+    }
+
+    /** Those of the environment and of files that are there. */
+    public List<String> valuesFromElsewhere(Map<String, String> environment) {
+        List<String> values = new ArrayList<>();
+        for (Setting setting : settings.values()) {
+            for (Given given : setting.values()) {
+                try {
+                    value(given, environment)
+                            .filter(any -> given.source() != Source.TEXT)
+                            .ifPresent(values::add);
+                } catch (WrongFileException expected) {
+                    // Then nobody has read it.
+                }
+            }
+        }
+        return values;
     }
 
     private List<String> arguments(BiFunction<Setting, Given, String> value) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +24,8 @@ public final class JobSearch {
     private static final Pattern JOB = Pattern.compile(
             "(?m)^\\s*job\\s+(?:\\S+|\"[^\\n]*\"|\\[\\[[^\\n]*]])\\s*\\{|\"TaskGroups\"\\s*:|\"job\"\\s*:\\s*[\\[{]");
 
+    private static final Pattern TASK = Pattern.compile("(?m)^\\s*task\\s+\"[^\\n]*\"\\s*\\{");
+
     private static final String ENDINGS = "nomad|hcl|json|job";
     private static final String OF_TEMPLATES = "|j2|jinja2?|tpl|tftpl|tmpl|template";
 
@@ -30,13 +33,18 @@ public final class JobSearch {
 
     /** Those directly in a folder. Templates only if there is nothing else: the rendered files often lie beside them. */
     public static List<Path> in(Path folder) {
-        List<Path> files = found(folder, 1, false);
-        return files.isEmpty() ? found(folder, 1, true) : files;
+        List<Path> files = found(folder, 1, file -> isJobFile(file, false));
+        return files.isEmpty() ? found(folder, 1, file -> isJobFile(file, true)) : files;
     }
 
     /** The job files and their templates in a folder and in all below it. */
     public static List<Path> below(Path folder) {
-        return found(folder, DEEPEST, true);
+        return found(folder, DEEPEST, file -> isJobFile(file, true));
+    }
+
+    /** The same, and those that have tasks but no job: a typing error there must not make a job disappear. */
+    static List<Path> alsoDamaged(Path folder) {
+        return found(folder, DEEPEST, file -> isJobFile(file, true) || has(file, ENDINGS, TASK));
     }
 
     /** A path without the endings of a job file, such as {@code .nomad.hcl}. */
@@ -44,7 +52,7 @@ public final class JobSearch {
         return path.replaceFirst("(?i)(?<=[^/])(\\.(" + ENDINGS + OF_TEMPLATES + "))+$", "");
     }
 
-    private static List<Path> found(Path folder, int depth, boolean withTemplates) {
+    private static List<Path> found(Path folder, int depth, Predicate<Path> isWanted) {
         try (Stream<Path> entries = Files.list(folder)) {
             List<Path> files = new ArrayList<>();
             for (Path entry : entries.map(Path::normalize).sorted().toList()) {
@@ -52,8 +60,8 @@ public final class JobSearch {
                     continue;
                 }
                 if (depth > 1 && Files.isDirectory(entry) && !Files.isSymbolicLink(entry) && Files.isReadable(entry)) {
-                    files.addAll(found(entry, depth - 1, withTemplates));
-                } else if (isJobFile(entry, withTemplates)) {
+                    files.addAll(found(entry, depth - 1, isWanted));
+                } else if (isWanted.test(entry)) {
                     files.add(entry);
                 }
             }
@@ -69,14 +77,17 @@ public final class JobSearch {
 
     /** Other HCL and JSON files hold variables, or the settings of agents. */
     public static boolean isJobFile(Path file, boolean withTemplates) {
-        String endings = ENDINGS + (withTemplates ? OF_TEMPLATES : "");
+        return has(file, ENDINGS + (withTemplates ? OF_TEMPLATES : ""), JOB);
+    }
+
+    private static boolean has(Path file, String endings, Pattern sign) {
         if (!Files.isRegularFile(file) || !name(file).matches("(?s).*\\.(" + endings + ")")) {
             return false;
         }
         try {
             return name(file).matches("(?s).*\\.nomad(\\.hcl)?")
                     || (Files.size(file) <= LARGEST
-                            && JOB.matcher(JobFile.read(file).hcl()).find());
+                            && sign.matcher(JobFile.read(file).hcl()).find());
         } catch (JobFileException | IOException e) {
             // Empty or binary.
             return false;

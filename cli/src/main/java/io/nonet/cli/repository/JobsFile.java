@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.cli.command.InputFile;
 import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.repository.JobsReader.Block;
+import io.nonet.observe.FileErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +38,14 @@ public record JobsFile(Path path, String name, List<JobKey> keys, List<JobEntry>
      * @throws WrongFileException for the first error, with its line
      */
     public static JobsFile read(Path path, String name, List<JobKey> keys) {
-        return new JobsFile(path.normalize(), name, keys, List.of()).withText(InputFile.text(path));
+        String text = InputFile.text(path);
+        try {
+            // Git knows no other name of its folder.
+            Path real = path.resolveSibling("").toRealPath().resolve(String.valueOf(path.getFileName()));
+            return new JobsFile(real, name, keys, List.of()).withText(text, true);
+        } catch (IOException e) {
+            throw new WrongFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
+        }
     }
 
     /** From which its paths start. */
@@ -44,8 +53,12 @@ public record JobsFile(Path path, String name, List<JobKey> keys, List<JobEntry>
         return requireNonNull(path.getParent());
     }
 
-    /** The same file if it had this text. */
-    JobsFile withText(String text) {
+    /**
+     * The same file if it had this text.
+     *
+     * @param isCurrent whether each pattern must match a file
+     */
+    JobsFile withText(String text, boolean isCurrent) {
         JobsReader read = new JobsReader(name, text, folder(), keys);
         Set<Path> taken =
                 read.jobs.stream().flatMap(job -> job.files.stream()).collect(Collectors.toCollection(HashSet::new));
@@ -58,7 +71,7 @@ public record JobsFile(Path path, String name, List<JobKey> keys, List<JobEntry>
             if (job.each.isEmpty()) {
                 all.add(entry(job.name, job.files.stream().distinct().toList(), read.defaults, job));
             }
-            for (Path file : found(job)) {
+            for (Path file : found(job, isCurrent)) {
                 if (taken.add(file)) {
                     String relative = folder().relativize(file).toString();
                     String shorter = JobSearch.withoutEndings(relative);
@@ -72,11 +85,11 @@ public record JobsFile(Path path, String name, List<JobKey> keys, List<JobEntry>
         return new JobsFile(path, name, keys, all);
     }
 
-    private List<Path> found(Block job) {
+    private List<Path> found(Block job, boolean mustMatch) {
         List<Path> files = new ArrayList<>();
         for (String pattern : job.each) {
             List<Path> some = new FilePattern(folder(), pattern).jobFiles();
-            if (some.isEmpty()) {
+            if (some.isEmpty() && mustMatch) {
                 throw wrong(job.line, "jobs." + job.name + ".each: expected job files at " + pattern + ", found none");
             }
             files.addAll(some);

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 
 /**
  * Finds the accepted findings that no longer occur. It says so only if this run would have shown them: it has tried all jobs that accept them,
@@ -68,15 +67,16 @@ public record UnusedAccepts(List<JobEntry> jobs, List<Setting> given, Map<String
 
     /** A finding at an earlier step hides all later ones. */
     private boolean wouldShow(JobReport report, Accepted accepted, String id) {
-        Predicate<String> has =
-                other -> report.findings().stream().anyMatch(one -> one.id().equals(other));
+
         boolean hasStarted = !report.steps().contains(JobReport.DRY_RUN)
                 && report.findings(JobReport.START).isEmpty();
         return switch (id) {
-            case Accepted.RENDER_FAILED -> !has.test(Accepted.CANNOT_RUN);
+            case Accepted.RENDER_FAILED ->
+                report.findings().stream().noneMatch(one -> one.id().equals(Accepted.CANNOT_RUN));
             case Accepted.CANNOT_RUN ->
-                !has.test(Accepted.RENDER_FAILED)
-                        && report.findings().stream().noneMatch(one -> one.id().equals(id) && one.isOpen());
+                report.findings().stream()
+                        .filter(one -> !one.isOfDisturbance() && one.kind() != Kind.WARNING)
+                        .allMatch(one -> one.id().equals(id) && !one.isOpen());
             case Accepted.NOT_STARTED, Accepted.UNSUPPORTED -> hasStarted;
             default ->
                 hasStarted

@@ -38,6 +38,9 @@ record FindingPlaces(
         Optional<Place> entry,
         Optional<Changes> changes) {
     private static final Pattern BLOCK = Pattern.compile("\\bline (\\d{1,9})\\b");
+    /** An error of Nomad's parser in a file of variables. */
+    private static final Pattern OTHER_FILE = Pattern.compile("(?m)(?:^|: )(/[^:\\p{Cc}]+):(\\d{1,9}),\\d");
+
     private static final int MOST_PLACES = 5;
 
     /** With more changed lines, a guess by words is better than the first of those. */
@@ -117,6 +120,14 @@ record FindingPlaces(
                 add.accept(Evidence.JOB, List.of(NamedLines.ofJob(text)));
             });
         }
+        OTHER_FILE
+                .matcher(message)
+                .results()
+                .filter(found -> found.group(1).startsWith(root + "/")
+                        && paths.stream().noneMatch(path -> path.toString().equals(found.group(1))))
+                .forEach(found -> candidates.add(new Candidate(
+                        Evidence.EXACT,
+                        new Place(fromRoot(Path.of(found.group(1))), Math.max(1, Integer.parseInt(found.group(2)))))));
         candidates.sort(Comparator.comparing(Candidate::evidence));
         if (candidates.isEmpty()) {
             return List.of(ofEntry());

@@ -4,6 +4,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.Changes;
+import io.nonet.cli.repository.FindingText;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -17,6 +18,7 @@ import io.nonet.reports.model.TrialSummary;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.Findings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,24 +122,37 @@ record JobFindings(
     }
 
     JobReport refused(String id, String reason) {
-        return withoutRun(
-                id.equals(Accepted.RENDER_FAILED) ? "not rendered" : "cannot run",
-                List.of(first(id, Kind.FAILURE, "", reason)),
-                List.of());
+        return id.equals(Accepted.UNSUPPORTED)
+                ? withoutRun(id, List.of(first(id, Kind.DOUBT, "", reason)), List.of())
+                : withoutRun(
+                        id.equals(Accepted.RENDER_FAILED) ? "not rendered" : "cannot run",
+                        List.of(first(id, Kind.FAILURE, "", reason)),
+                        List.of());
     }
 
     JobReport of(List<DryRun> runs) {
         List<JobFinding> findings = runs.stream()
-                .flatMap(run ->
-                        run.missing().stream().map(lack -> first(Accepted.CANNOT_RUN, Kind.FAILURE, run.file(), lack)))
+                .flatMap(run -> run.missing().stream()
+                        .flatMap(lack -> FindingText.errors(lack).stream())
+                        .map(lack -> first(Accepted.CANNOT_RUN, Kind.FAILURE, run.file(), lack)))
                 .toList();
         boolean hasStandIns = runs.stream().anyMatch(run -> run.substitutes().standIns());
         return findings.isEmpty()
                 ? withoutRun(
                         "can run" + (hasStandIns ? ", with stand-ins" : ""),
                         findings,
-                        List.of("whether the job starts: a dry run launches no cluster"))
+                        Stream.concat(
+                                        Stream.of("whether the job starts: a dry run launches no cluster"),
+                                        runs.stream().flatMap(run -> madeUpFiles(run.substitutes())))
+                                .toList())
                 : withoutRun("cannot run", findings, List.of());
+    }
+
+    /** Without them Nomad itself would not parse the job. */
+    private static Stream<String> madeUpFiles(Substitutes substitutes) {
+        return substitutes.madeUp().stream()
+                .filter(thing -> thing.startsWith("the file "))
+                .map(file -> file + ", and was made up");
     }
 
     private JobReport withoutRun(String result, List<JobFinding> findings, List<String> gaps) {
@@ -173,7 +188,11 @@ record JobFindings(
                 List.copyOf(steps),
                 findings,
                 Optional.empty(),
-                Stream.concat(notChecked.stream(), TryOutput.notChecked(result, outcome.setting()).stream())
+                Stream.of(
+                                notChecked.stream(),
+                                TryOutput.notChecked(result, outcome.setting()).stream(),
+                                madeUpFiles(result.substitutes()))
+                        .flatMap(some -> some)
                         .toList(),
                 outcome.page()
                         .filter(page -> page.endsWith("report.html"))

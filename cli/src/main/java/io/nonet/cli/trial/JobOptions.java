@@ -11,6 +11,7 @@ import io.nonet.cli.test.UserCheck;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.Shares;
@@ -113,7 +114,7 @@ final class JobOptions extends CommandOptions {
             names = "--parallel",
             paramLabel = "N",
             description =
-                    "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as this computer bears; 1 with --check.")
+                    "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as this computer bears; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.")
     private @Nullable Integer parallel;
 
     @Mixin
@@ -138,7 +139,16 @@ final class JobOptions extends CommandOptions {
 
     /** Refuses the values that are wrong for any job. */
     void requireValid(CliContext context) {
-        var unusedTrial = trial(context, List.of(), List.of(), selection(false));
+        requireValid(context, selection(false));
+    }
+
+    /** The same if {@code nonet.yaml} may add an old version. */
+    void requireValidAlone(CliContext context) {
+        requireValid(context, Selection.parse(against));
+    }
+
+    private void requireValid(CliContext context, Selection selection) {
+        var unusedTrial = trial(context, List.of(), List.of(), selection);
         var unusedNumber = parallel();
     }
 
@@ -187,6 +197,9 @@ final class JobOptions extends CommandOptions {
 
     private static ServiceRequest request(CliContext context, String text) {
         ServiceRequest request = ServiceRequest.parse(text);
+        if (request.body().indexOf(0) >= 0 && request.body().startsWith("@")) {
+            throw new JobFileException("--request: expected the name of a file after @, found a null character");
+        }
         if (!request.body().startsWith("@")) {
             return request;
         }

@@ -8,6 +8,7 @@ import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.test.JobCluster;
 import io.nonet.cli.trial.RepositoryJob.Ready;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.junit.Story;
@@ -42,7 +43,6 @@ final class JobQueue {
 
     private final CliContext context;
     private final RepositoryResults results;
-    private final Optional<Integer> wanted;
     private final boolean isVerbose;
     private final List<Turn> waiting = new ArrayList<>();
     private final List<Turn> running = new ArrayList<>();
@@ -50,11 +50,9 @@ final class JobQueue {
     /** A job with the topology that is launched for it. */
     private record Turn(Ready ready, Topology topology) {}
 
-    /** @param wanted how many jobs start at once; empty for as many as the host bears */
-    JobQueue(CliContext context, RepositoryResults results, Optional<Integer> wanted, boolean isVerbose) {
+    JobQueue(CliContext context, RepositoryResults results, boolean isVerbose) {
         this.context = context;
         this.results = results;
-        this.wanted = wanted;
         this.isVerbose = isVerbose;
     }
 
@@ -78,7 +76,7 @@ final class JobQueue {
         }
         jobs.stream()
                 .filter(job -> !job.trial().onlyStarts())
-                .forEach(job -> alone.add(turn(job, job.fitted().topology())));
+                .forEach(job -> alone.add(new Turn(job, job.fitted().topology())));
         waiting.addAll(alone);
         work(context.terminal());
     }
@@ -93,10 +91,10 @@ final class JobQueue {
                         List.of()))
                 .toList());
         Map<Topology, List<Turn>> groups = Stream.concat(
-                        IntStream.range(0, open.size()).mapToObj(i -> turn(open.get(i), common.get(i))),
+                        IntStream.range(0, open.size()).mapToObj(i -> new Turn(open.get(i), common.get(i))),
                         jobs.stream()
                                 .filter(job -> !job.job().mayShrink())
-                                .map(job -> turn(job, job.fitted().topology())))
+                                .map(job -> new Turn(job, job.fitted().topology())))
                 .collect(Collectors.groupingBy(Turn::topology, LinkedHashMap::new, Collectors.toList()));
         return groups.values().stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()))
@@ -104,14 +102,13 @@ final class JobQueue {
                 .toList();
     }
 
-    private Turn turn(Ready ready, Topology topology) {
-        return new Turn(ready, ready.job().options.cluster.withOwnVault(topology, context));
-    }
-
     private int atOnce(List<Turn> starts) {
         if (isVerbose || starts.get(0).ready().job().options.settings.cluster().isPresent()) {
             return 1;
         }
+        Optional<Integer> wanted = starts.stream()
+                .flatMap(turn -> turn.ready().job().options.parallel().stream())
+                .min(Comparator.naturalOrder());
         return wanted.orElseGet(() -> {
             EngineCapacity host = EngineCapacity.read();
             long borne =
@@ -121,7 +118,14 @@ final class JobQueue {
     }
 
     private void runAtOnce(List<Turn> starts, int count) {
-        starts.stream().map(Turn::topology).distinct().forEach(context::buildNonDefaultImages);
+        for (Topology topology : starts.stream().map(Turn::topology).distinct().toList()) {
+            try {
+                // Here, where the progress shows.
+                context.buildNonDefaultImages(topology);
+            } catch (EnvironmentUnusableException expected) {
+                // Each job on it gets this as its result.
+            }
+        }
         context.terminal().say("Starting " + HumanText.count(starts.size(), "job") + ", " + count + " at a time");
         waiting.addAll(starts);
         RepeatedWork signs = RepeatedWork.start(SIGN_OF_LIFE, List.of(this::sayWhatRuns));
@@ -152,7 +156,6 @@ final class JobQueue {
                 Turn turn = next.get();
                 RepositoryJob job = turn.ready().job();
                 Instant began = context.clock().instant();
-                context.with(terminal).buildNonDefaultImages(turn.topology());
                 TrialOutcome outcome = run(turn, kept, terminal);
                 results.tried(
                         job, outcome, Duration.between(began, context.clock().instant()));

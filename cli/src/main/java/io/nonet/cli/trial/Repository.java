@@ -10,8 +10,12 @@ import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.JobKey;
 import io.nonet.cli.repository.JobsFile;
 import io.nonet.cli.repository.Setting;
+import io.nonet.jobs.internal.values.SecretValues;
+import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.NearestWord;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +89,44 @@ final class Repository {
         return file.jobs().stream().map(JobEntry::name).toList().containsAll(names);
     }
 
+    /** Refuses arguments that are neither all jobs nor all files. */
+    void requireFiles(List<String> arguments) {
+        List<String> names = file.jobs().stream().map(JobEntry::name).toList();
+        List<String> unknown = arguments.stream()
+                .filter(argument -> !isFile(ofCommand, argument))
+                .toList();
+        if (!unknown.isEmpty()) {
+            String first = unknown.stream()
+                    .filter(one -> !names.contains(one))
+                    .findFirst()
+                    .orElse(unknown.get(0));
+            throw options.wrong(
+                    names.contains(first)
+                            ? "expected either files or the names of jobs, found the job " + first + " among files"
+                            : "there is no file '" + first + "', and " + file.name() + " has no such job"
+                                    + NearestWord.to(first, names)
+                                            .map(meant -> "; did you mean " + meant + "?")
+                                            .orElse(""));
+        }
+    }
+
+    static boolean isFile(CliContext context, String argument) {
+        try {
+            return argument.equals(JobPaths.INPUT.toString())
+                    || Files.exists(context.workingDirectory().resolve(argument));
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    /** Removes the values that any job takes from the environment or from a file. */
+    Redaction secrets() {
+        return Redaction.of(SecretValues.toHide(file.jobs().stream()
+                .flatMap(job -> job.valuesFromElsewhere(context.environment()).stream())
+                .distinct()
+                .toList()));
+    }
+
     /** A file on the command line runs without the settings of its job. This says how to get those. */
     void tellOfNames(List<Path> files) {
         List<Path> paths = files.stream()
@@ -110,7 +152,9 @@ final class Repository {
             try {
                 parse(RepositoryJob.withoutIdleKeys(job, false).argumentsToCheck())
                         .requireValid(context);
-            } catch (ParameterException | JobFileException | WrongFileException e) {
+            } catch (WrongFileException expected) {
+                // A missing file fails only its job.
+            } catch (ParameterException | JobFileException e) {
                 String problem = String.valueOf(e.getMessage());
                 Optional<Setting> setting = OPTION.matcher(problem)
                         .results()

@@ -134,7 +134,9 @@ final class RepositoryJob {
         try {
             return Render.run(command, context.workingDirectory(), shown(template));
         } catch (Render.FailedException e) {
-            throw e.without(options.settings.applyTo(new JobFile("", ""))::withoutSecrets);
+            // The command has the environment, and so the secrets of all jobs.
+            throw e.without(options.settings.applyTo(new JobFile("", ""))::withoutSecrets)
+                    .without(repository.secrets()::apply);
         }
     }
 
@@ -206,10 +208,12 @@ final class RepositoryJob {
         CliContext own = context.with(terminal);
         JobTrial told = new JobTrial(own, options);
         TrialOptions trial = ready.trial();
+        Topology launched = options.cluster.withOwnVault(topology, own);
+        own.buildNonDefaultImages(launched);
         TrialRunner runner = new TrialRunner(
                 own,
                 trial,
-                told.layout(trial, topology),
+                told.layout(trial, launched),
                 Optional.of(kept).filter(any -> options.settings.cluster().isEmpty()),
                 repository.command(entry, trial.seed),
                 isVerbose);

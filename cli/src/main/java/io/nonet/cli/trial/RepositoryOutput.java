@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.repository.Accepted;
+import io.nonet.cli.repository.FindingText;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.VisibleText;
 import io.nonet.reports.model.JobFinding;
@@ -93,7 +94,7 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
         for (JobFinding one : findings) {
             if (one.isOpen() && Accepted.IDS.contains(one.id())) {
                 String text = List.of(Accepted.CANNOT_RUN, Accepted.UNSUPPORTED).contains(one.id())
-                        ? Accepted.partOf(one.text())
+                        ? FindingText.partOf(one.text())
                         : "";
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
@@ -120,7 +121,7 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
                         LinkedHashMap::new,
                         Collectors.mapping(
                                 one -> one.title()
-                                        + (one.isOfDisturbance() ? "" : " (" + Accepted.partOf(one.text()) + ")"),
+                                        + (one.isOfDisturbance() ? "" : " (" + FindingText.partOf(one.text()) + ")"),
                                 Collectors.joining(", "))))
                 .entrySet()
                 .stream()

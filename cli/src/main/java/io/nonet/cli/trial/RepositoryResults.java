@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.Changes;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.UnusedAccepts;
@@ -132,10 +133,17 @@ final class RepositoryResults {
                         .filter(job -> job.status() == Status.INCONCLUSIVE)
                         .flatMap(job -> trialOf(job).stream())
                         .mapToInt(TrialOutcome::exitCode)
-                        .filter(code -> code == ExitCode.UNUSABLE || code == ExitCode.INTERNAL)
-                        .max()
-                        .orElse(ExitCode.INCONCLUSIVE);
+                        .filter(code -> code == ExitCode.INTERNAL)
+                        .findAny()
+                        .orElse(
+                                report.jobs().stream().anyMatch(RepositoryResults::isUnsupported)
+                                        ? ExitCode.UNUSABLE
+                                        : ExitCode.INCONCLUSIVE);
             case NOT_TRIED, ACCEPTED, PASSED -> ExitCode.OK;
         };
+    }
+
+    private static boolean isUnsupported(JobReport job) {
+        return job.findings().stream().anyMatch(one -> one.isOpen() && one.id().equals(Accepted.UNSUPPORTED));
     }
 }

@@ -10,6 +10,7 @@ import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.Render;
 import io.nonet.cli.test.JobCluster;
 import io.nonet.cli.trial.RepositoryJob.Ready;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.LoneMachine;
@@ -28,6 +29,7 @@ import io.nonet.topology.file.TopologyFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,18 +72,21 @@ final class RepositoryRunner {
         List<Read> read =
                 chosen.jobs().stream().flatMap(entry -> read(entry).stream()).toList();
         Map<RepositoryJob, Ready> ready = new ConcurrentHashMap<>();
-        read.stream()
+        Collection<List<Read>> byVersion = read.stream()
                 .collect(Collectors.groupingBy(Read::parser, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .forEach(alike -> {
-                    context.buildImages(alike.get(0).base());
-                    try (LoneMachine lone =
-                            JobCluster.start(context, alike.get(0).base())) {
-                        Parallel.forEach(DryRunner.AT_ONCE, alike, one -> parse(one, lone.machine())
-                                .ifPresent(found -> ready.put(one.job(), found)));
-                    }
-                });
-        new JobQueue(context, results, repository.options.parallel(), isVerbose)
+                .values();
+        for (List<Read> alike : byVersion) {
+            try {
+                parse(alike, ready);
+            } catch (EnvironmentUnusableException e) {
+                // With one version it is not about a job.
+                if (byVersion.size() == 1) {
+                    throw e;
+                }
+                alike.forEach(one -> results.refused(one.job().entry, Accepted.UNSUPPORTED, Story.reason(e)));
+            }
+        }
+        new JobQueue(context, results, isVerbose)
                 .run(read.stream()
                         .flatMap(one -> Stream.ofNullable(ready.get(one.job())))
                         .toList());
@@ -99,6 +104,11 @@ final class RepositoryRunner {
 
     /** Empty if that is the job's end. */
     private Optional<Read> read(JobEntry entry) {
+        Optional<String> missing = missingFile(entry);
+        if (missing.isPresent()) {
+            results.unreadable(entry, missing.get());
+            return Optional.empty();
+        }
         if (entry.render().isPresent() && !chosen.renders()) {
             results.notTried(entry, "It has a render command, which a dry run runs only with --render.");
             return Optional.empty();
@@ -114,8 +124,35 @@ final class RepositoryRunner {
                 | TopologyException
                 | TopologyFileException e) {
             results.unreadable(entry, Story.reason(e));
+        } catch (EnvironmentUnusableException e) {
+            results.refused(entry, Accepted.UNSUPPORTED, Story.reason(e));
         }
         return Optional.empty();
+    }
+
+    /** Stand-ins make up a file that a job reads, but must not hide that a change has removed it. */
+    private Optional<String> missingFile(JobEntry entry) {
+        Path folder = context.workingDirectory();
+        for (Path file : entry.files()) {
+            if (!Files.exists(file)) {
+                return Optional.of(folder.relativize(file) + ": no such job file");
+            }
+            Optional<Path> removed = chosen.changes().flatMap(changes -> changes.removedButReadBy(file));
+            if (removed.isPresent()) {
+                return Optional.of(folder.relativize(file) + " reads " + folder.relativize(removed.get())
+                        + ", which was removed.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Those with the same version of Nomad, on one machine. */
+    private void parse(List<Read> alike, Map<RepositoryJob, Ready> ready) {
+        context.buildImages(alike.get(0).base());
+        try (LoneMachine lone = JobCluster.start(context, alike.get(0).base())) {
+            Parallel.forEach(DryRunner.AT_ONCE, alike, one -> parse(one, lone.machine())
+                    .ifPresent(found -> ready.put(one.job(), found)));
+        }
     }
 
     private Optional<Ready> parse(Read read, Machine machine) {
@@ -129,7 +166,7 @@ final class RepositoryRunner {
             // So that a finding has the same words at all depths, by which it can be accepted.
             List<DryRun> runs = job.dryRun(read.files(), read.base(), machine);
             if (runs.stream().allMatch(DryRun::canRun)) {
-                results.refused(job.entry, Accepted.CANNOT_RUN, Story.reason(e));
+                results.refused(job.entry, Accepted.NOT_STARTED, Story.reason(e));
             } else {
                 results.examined(job, runs);
             }

@@ -3,7 +3,9 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
+import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.command.Terminal;
+import io.nonet.junit.Story;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Topology;
@@ -102,8 +104,7 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        job.requireValid(context);
-        Optional<Repository> repository = Repository.find(context, job);
+        Optional<Repository> repository = repository();
         if (arguments.isEmpty() && repository.isEmpty()) {
             // It may have a typing error in the key jobs.
             var unused = job.cluster.inFile(context);
@@ -113,6 +114,7 @@ public final class TryCommand extends CliCommand {
             return tryJobs(repository.orElseThrow(() ->
                     wrong("expected a job file, or a nonet.yaml with jobs in this folder. ./nonet init writes one")));
         }
+        repository.ifPresent(found -> found.requireFiles(arguments));
         choice.requireNone();
         List<Path> files = arguments.stream().map(this::path).toList();
         repository.ifPresent(found -> found.tellOfNames(files));
@@ -131,6 +133,19 @@ public final class TryCommand extends CliCommand {
         return fix.isAsked() ? trial.fix(jobs, fix.writes(), json) : finish(trial, jobs);
     }
 
+    /** Files on the command line do not depend on the jobs in {@code nonet.yaml}. */
+    private Optional<Repository> repository() {
+        try {
+            return Repository.find(context, job);
+        } catch (WrongFileException e) {
+            if (arguments.isEmpty() || !arguments.stream().allMatch(argument -> Repository.isFile(context, argument))) {
+                throw e;
+            }
+            warn(List.of(Story.reason(e)));
+            return Optional.empty();
+        }
+    }
+
     private Path path(String argument) {
         try {
             return Path.of(argument);
@@ -140,6 +155,7 @@ public final class TryCommand extends CliCommand {
     }
 
     private int tryJobs(Repository repository) {
+        job.requireValidAlone(context);
         if (job.jobCluster.saves()) {
             throw wrong(
                     "--save-topology: expected with a job file, since each job of nonet.yaml has a cluster of its own");

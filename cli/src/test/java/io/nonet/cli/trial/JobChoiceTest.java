@@ -24,7 +24,7 @@ class JobChoiceTest {
               reader: {files: jobs/reader.nomad}
               computed: {files: more/computed.nomad}
               neighbour: {files: more/neighbour.nomad, max-outage: 5s}
-              template: {files: t.tpl, render: render -values=values.yaml, reads: "parts/*.hcl"}
+              template: {files: t.tpl, render: 'render -values=values.yaml "my values" $PWD/here env/*.env', reads: "parts/*.hcl"}
               linked: {files: link.nomad, check: ./check.sh, key: {a: {file: a.txt}}}
             """;
 
@@ -53,6 +53,9 @@ class JobChoiceTest {
         "more/any.txt, computed",
         "more/neighbour.nomad, neighbour",
         "values.yaml, template",
+        "my values, template",
+        "here, template",
+        "env/a.env, template",
         "parts/one.hcl, template",
         "parts/one.txt, ",
         "real/target.nomad, linked",
@@ -112,6 +115,25 @@ class JobChoiceTest {
     }
 
     @Test
+    void aJobThatReadsARemovedFileCannotRun() throws IOException {
+        repository.write("jobs/conf/a.txt", "a");
+        repository.commit();
+        Files.delete(repository.folder.resolve("jobs/conf/a.txt"));
+
+        assertThat(repository.run("try", "--changed", "HEAD", "--stand-ins")).isEqualTo(ExitCode.FAILED);
+    }
+
+    @Test
+    void findsTheChangesThroughALinkToTheFolder() throws IOException {
+        Files.createSymbolicLink(repository.folder.resolve("more/link"), Path.of(".."));
+        repository.write("jobs/plain.nomad", "changed");
+
+        assertThat(repository.chosenNames("--changed", "base", "--config", "more/link/nonet.yaml"))
+                .contains("plain")
+                .doesNotContain("reader");
+    }
+
+    @Test
     void shardsHaveEachJobOnce() {
         assertThat(Stream.of("1/4", "2/4", "3/4", "4/4")
                         .flatMap(shard -> repository.chosenNames("--shard", shard).stream()))
@@ -128,6 +150,8 @@ class JobChoiceTest {
                 "--shard 2",
                 "jobs/plain.nomad --shard 1/2",
                 "--fix",
+                "plian",
+                "plain jobs/reader.nomad",
                 "--sarif jobs",
                 "--junit jobs/plain.nomad",
                 "--sarif a --junit a"

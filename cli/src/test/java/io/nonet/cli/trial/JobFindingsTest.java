@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.repository.Changes;
+import io.nonet.cli.repository.FindingText;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.UnusedAccepts;
 import io.nonet.observe.Observation.JobTried;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +113,26 @@ class JobFindingsTest {
         JobReport both =
                 tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"), failed("killed-task", "outage"));
         assertThat(both.steps().stream().map(both::status)).containsExactly(Status.ACCEPTED, Status.FAILED);
+    }
+
+    @Test
+    void anAcceptedErrorOfTheParserMayMoveButHidesNoOther() {
+        String old =
+                "web.nomad: web.nomad:3,1-5: Unsupported argument; An argument named \"bogus\" is not expected here.";
+        String accept = "{finding: cannot-run, reason: So., text: '" + FindingText.partOf(old) + "'}";
+        Function<String, Status> status = message -> findings(accept)
+                .of(List.of(DryRun.refused("web.nomad", message)))
+                .status();
+
+        assertThat(status.apply(old.replace(":3,", ":4,"))).isEqualTo(Status.ACCEPTED);
+        assertThat(status.apply(old + "\n" + old.replace("bogus", "cuont"))).isEqualTo(Status.FAILED);
+    }
+
+    @Test
+    void anErrorInAFileOfVariablesIsAtItsLine() {
+        String message = "web.nomad: " + repository.folder.resolve("s.vars") + ":3,5-8: Invalid value for variable";
+
+        assertThat(refused(message).findings().get(0).place()).isEqualTo(new Place("s.vars", 3));
     }
 
     @Test

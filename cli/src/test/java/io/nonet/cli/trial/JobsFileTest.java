@@ -90,6 +90,23 @@ class JobsFileTest {
     }
 
     @Test
+    void aPatternKeepsAJobWithATypingErrorInItsFirstWord() {
+        repository.write("typo.hcl", "jbo \"a\" {\n  task \"a\" {\n  }\n}");
+        repository.write("values.hcl", "count = 2");
+        repository.write("nonet.yaml", "jobs: {all: {each: '{tools/**/*.nomad,*.hcl}'}}");
+
+        assertThat(repository.chosenNames()).containsExactly("tools/deep/clean", "typo");
+    }
+
+    @Test
+    void aFileOnTheCommandLineDoesNotDependOnTheJobs() {
+        repository.write("nonet.yaml", "jobs: {all: {each: gone/*.nomad}}");
+
+        assertThat(repository.run("try", "web.nomad")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
     void everyOptionAboutAJobHasAKeyThatSetsIt() {
         List<JobKey> keys = Repository.keys(repository.context());
         assertThat(keys).hasSizeGreaterThan(40).extracting(JobKey::name).doesNotContain("json", "cluster", "fix");
@@ -211,7 +228,7 @@ class JobsFileTest {
     /** Those that the error for an unknown key in place of the question mark lists. */
     private List<String> knownKeys(String text) {
         repository.write("nonet.yaml", text.replace("?", "zzzz: 1"));
-        repository.run("try", "web.nomad");
+        repository.run("try");
         return List.of(repository
                 .terminal
                 .said()

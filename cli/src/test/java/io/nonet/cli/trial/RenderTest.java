@@ -47,15 +47,16 @@ class RenderTest {
 
     @Test
     void aFailingJobShowsWhyWithoutSecretsAndTheOthersGoOn() throws IOException {
+        repository.write("other", "hunter2-of-another-job");
         repository.write("password", "hunter2-hunter2\n");
         repository.write("nonet.yaml", """
                 jobs:
                   unset: {files: a b.tpl, var: {a: {env: NOT_SET}}}
                   first:
                     files: a b.tpl
-                    render: echo "no $((6 * 7)) for $(cat password)" >&2; exit 3
+                    render: echo "no $((6 * 7)) for $(cat password other)" >&2; exit 3
                     secret: {kv/a/b: {file: password}}
-                  missing: {files: gone.nomad}
+                  missing: {files: gone.nomad, render: cat, secret: {kv/a/c: {file: other}}}
                 """);
 
         assertThat(repository.run("try", "--json")).isEqualTo(ExitCode.FAILED);

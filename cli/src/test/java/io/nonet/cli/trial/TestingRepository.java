@@ -26,7 +26,11 @@ final class TestingRepository {
     final Path folder;
 
     TestingRepository(Path folder) {
-        this.folder = folder;
+        try {
+            this.folder = folder.toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     CliContext context() {

@@ -66,7 +66,7 @@ final class NomadCommand {
         int number = 0;
         for (Path values : file.variableFiles()) {
             // Nomad tells HCL from JSON by the file's extension.
-            String copy = folder + "/variables-" + number++ + "/" + values.getFileName();
+            String copy = copyOf(number++);
             files.add(new MachineFile(copy, ValuesFile.text(values), 0600));
             run.append(" -var-file ").append(JobFile.quoted(copy));
         }
@@ -77,12 +77,20 @@ final class NomadCommand {
         return files;
     }
 
-    /** Nomad's error message, with the user's name for the file. */
+    private String copyOf(int variableFile) {
+        return folder + "/variables-" + variableFile + "/"
+                + file.variableFiles().get(variableFile).getFileName();
+    }
+
+    /** Nomad's error message, with the user's names for the files. */
     private String errorMessage(ExecResult result) {
         String message = (result.stderr().isBlank() ? result.stdout() : result.stderr())
                 .replaceFirst("(?s)^Error getting job struct: (Error parsing job file from [^\\n]*:\\n)?", "")
                 .replace("<nil>: ", "")
                 .strip();
+        for (int i = 0; i < file.variableFiles().size(); i++) {
+            message = message.replace(copyOf(i), file.variableFiles().get(i).toString());
+        }
         String withFileName = Pattern.compile("^" + Pattern.quote(fileName) + ":", Pattern.MULTILINE)
                 .matcher(message)
                 .replaceAll(Matcher.quoteReplacement(file.name() + ":"));
