@@ -13,9 +13,6 @@ import java.util.stream.Stream;
 
 /** Time limits for a job, from the durations in its file. */
 public record JobTimes(JobSpec spec) {
-    /** Default of {@code migrate}: {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.4.3. */
-    private static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
-
     private static final Duration SHORTEST_DRAIN = Duration.ofMinutes(1);
     private static final Duration LONGEST_DRAIN = Duration.ofMinutes(10);
     /** Also for services without a check. */
@@ -35,7 +32,7 @@ public record JobTimes(JobSpec spec) {
      */
     public Duration drainDeadline(int allocations) {
         Duration all = job().groups().stream()
-                .map(group -> aboveZero(group.migrate().healthyDeadline()).orElse(HEALTHY_DEADLINE))
+                .map(group -> aboveZero(group.migrate().healthyDeadline()).orElse(Strategy.HEALTHY_DEADLINE))
                 .reduce(Duration.ZERO, JobTimes::longer)
                 .multipliedBy(allocations);
         return all.compareTo(LONGEST_DRAIN) > 0 ? LONGEST_DRAIN : longer(SHORTEST_DRAIN, all);

@@ -23,6 +23,9 @@ public record Strategy(
         Optional<Duration> stagger,
         Optional<Integer> canary,
         List<String> settings) {
+    /** Default of both blocks: {@code DefaultUpdateStrategy} and {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.4.3. */
+    public static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
+
     public Strategy {
         settings = List.copyOf(settings);
     }

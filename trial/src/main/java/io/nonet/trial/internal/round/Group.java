@@ -32,10 +32,8 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Defaults of the block {@code update}. */
-    public static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
-
-    public static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
+    /** Default of the block {@code update}. */
+    private static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
         return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
@@ -136,7 +134,7 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
     public Duration deploymentDeadline() {
         Duration progress = block.update().progressDeadline().orElse(PROGRESS_DEADLINE);
         return progress.isZero() || block.reschedule().isOff()
-                ? block.update().healthyDeadline().orElse(HEALTHY_DEADLINE)
+                ? block.update().healthyDeadline().orElse(Strategy.HEALTHY_DEADLINE)
                 : progress;
     }
 
