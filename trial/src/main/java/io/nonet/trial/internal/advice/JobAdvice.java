@@ -9,7 +9,6 @@ import static io.nonet.trial.internal.round.Trait.UPDATES;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.topology.VersionFacts;
@@ -17,6 +16,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import java.util.List;
 import java.util.Map;
@@ -73,21 +73,6 @@ public final class JobAdvice {
                     """
                     task "TASK" {
                       kill_timeout = "30s"
-                    }"""),
-            new Rule(
-                    "check",
-                    "Add a health check. Without one Consul lists instances before they can answer, and requests fail.",
-                    (symptoms, group) -> symptoms.failedBesideOthers(group)
-                            && servicesWithoutCheck(group).findAny().isPresent(),
-                    """
-                    service {
-                      name = "SERVICE"
-                      check {
-                        type     = "http"
-                        path     = "/"
-                        interval = "2s"
-                        timeout  = "1s"
-                      }
                     }"""),
             new Rule(
                     "migrate",
@@ -203,12 +188,20 @@ public final class JobAdvice {
      */
     private record Rule(String stanza, String why, BiPredicate<Symptoms, Group> condition, String lines) {}
 
+    /** For a group that got no request of the user. */
     public static List<Advice> of(Symptoms symptoms, Group group) {
-        return Stream.concat(
+        return of(symptoms, group, List.of());
+    }
+
+    /** @param probes those that reach the group */
+    public static List<Advice> of(Symptoms symptoms, Group group, List<ServiceProbe> probes) {
+        return Stream.of(
                         RULES.stream()
                                 .filter(rule -> rule.condition().test(symptoms, group))
                                 .map(rule -> advice(rule, group, symptoms)),
+                        ServiceAdvice.check(group, probes).filter(any -> symptoms.failedBesideOthers(group)).stream(),
                         forSystemJob(symptoms, group).stream())
+                .flatMap(some -> some)
                 .toList();
     }
 
@@ -299,14 +292,7 @@ public final class JobAdvice {
     }
 
     private static Advice advice(Rule rule, Group group, Symptoms symptoms) {
-        String lines = rule.lines()
-                .replace("TASK", symptoms.killed().orElse(""))
-                .replace(
-                        "SERVICE",
-                        servicesWithoutCheck(group)
-                                .findFirst()
-                                .map(ServiceBlock::name)
-                                .orElse(""));
+        String lines = rule.lines().replace("TASK", symptoms.killed().orElse(""));
         return new Advice(
                 rule.stanza(),
                 rule.why() + Phrases.line(group.block().origin()),
@@ -341,10 +327,5 @@ public final class JobAdvice {
                                         || "137".equals(event.details().get("exit_code")))))
                 .map(Map.Entry::getKey)
                 .findFirst();
-    }
-
-    private static Stream<ServiceBlock> servicesWithoutCheck(Group group) {
-        return group.block().allServices().stream()
-                .filter(service -> service.checks().isEmpty());
     }
 }

@@ -1,9 +1,7 @@
 package io.nonet.trial.internal.advice;
 
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.scenarios.trial.Balancer;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
@@ -65,9 +63,10 @@ public final class ReleaseAdvice {
             return;
         }
         if (release.defect() == Defect.DIES) {
-            boolean lacksTime =
-                    update.healthyDeadline().orElse(Group.HEALTHY_DEADLINE).compareTo(MIN_HEALTHY_TIME.multipliedBy(2))
-                            < 0;
+            boolean lacksTime = update.healthyDeadline()
+                            .orElse(Strategy.HEALTHY_DEADLINE)
+                            .compareTo(MIN_HEALTHY_TIME.multipliedBy(2))
+                    < 0;
             inUpdate(
                     "min_healthy_time",
                     "Watch each new instance for longer than your bad releases usually live. This one was called healthy before it died. Each step of a rollout takes that much longer.",
@@ -82,22 +81,9 @@ public final class ReleaseAdvice {
                         "health_check = \"checks\"");
             }
             if (group.services().stream().allMatch(service -> service.checks().isEmpty())) {
-                seen.probes().stream().findFirst().ifPresent(this::check);
+                ServiceAdvice.check(group, seen.probes()).ifPresent(advice::add);
             }
         }
-    }
-
-    private void check(ServiceProbe probe) {
-        String request = probe.speaksHttp()
-                        && probe.through().isEmpty()
-                        && probe.call().method().equals("GET")
-                ? "type     = \"http\"\npath     = \"" + probe.call().path().replaceFirst("[?\"\\\\$%].*", "") + "\""
-                : "type     = \"tcp\"";
-        inService(
-                probe,
-                "check",
-                "Add a check. Without one, Nomad takes any instance that runs for healthy.",
-                "check {\n" + (request + "\ninterval = \"2s\"\ntimeout  = \"1s\"").indent(2) + "}");
     }
 
     private void toKeepInstances(Seen seen) {
@@ -156,51 +142,17 @@ public final class ReleaseAdvice {
 
     private void toHideCanaries(Seen seen) {
         seen.probes().stream().filter(any -> seen.failedAtCanary()).forEach(probe -> probe.through()
-                .ifPresent(balancer -> inService(
-                        probe,
-                        "canary_tags",
-                        "Give canaries tags without the users' route. " + balancer.label()
-                                + " sent users' requests to a broken one.",
-                        "canary_tags = [\"" + canaryTag(balancer, probe) + "\"]")));
-    }
-
-    /** Traefik reads the tags of all instances together, so {@code traefik.enable=false} would take the whole service off. */
-    private static String canaryTag(Balancer balancer, ServiceProbe probe) {
-        return balancer == Balancer.TRAEFIK
-                ? "traefik." + (probe.lookup().inNomad() ? "nomad" : "consulcatalog") + ".canary=true"
-                : "canary";
+                .ifPresent(balancer -> advice.add(ServiceAdvice.canaryTags(group, probe, balancer))));
     }
 
     private void inUpdate(String stanza, String why, String lines) {
-        add(
+        advice.add(new Advice(
                 stanza,
                 why
                         + Phrases.line(
                                 update.isGiven()
                                         ? update.origin()
                                         : group.block().origin()),
-                block("update", lines));
-    }
-
-    private void inService(ServiceProbe probe, String stanza, String why, String lines) {
-        ServiceBlock service = group.services().stream()
-                .filter(own -> own.name().equals(probe.service()))
-                .findFirst()
-                .orElseThrow();
-        String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
-        add(
-                stanza,
-                why + Phrases.line(service.origin()),
-                service.task()
-                        .map(task -> block("task \"" + task + "\"", block))
-                        .orElse(block));
-    }
-
-    private void add(String stanza, String why, String lines) {
-        advice.add(new Advice(stanza, why, block("group \"" + group.name() + "\"", lines)));
-    }
-
-    private static String block(String head, String lines) {
-        return head + " {\n" + lines.indent(2).replaceAll("(?m)^ +$", "") + "}";
+                ServiceAdvice.block("group \"" + group.name() + "\"", ServiceAdvice.block("update", lines))));
     }
 }

@@ -12,6 +12,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Comparator;
@@ -84,12 +85,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                         ReleaseAdvice.of(
                                 seen.group(),
                                 release,
-                                new ReleaseAdvice.Seen(
-                                        hasLostAll,
-                                        mayHaveTwin(),
-                                        traffic().stream().map(Traffic::probe).toList(),
-                                        failedAtCanary,
-                                        start))
+                                new ReleaseAdvice.Seen(hasLostAll, mayHaveTwin(), probes(), failedAtCanary, start))
                                 .stream(),
                         usual.stream()
                                 .filter(any -> release.lost() > 0 && !hasLostAll)
@@ -101,7 +97,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     private List<Advice> adviceAfterAFailure() {
         List<Advice> all = traffic().isEmpty()
                 ? JobAdvice.forOutage(symptoms(), seen.group())
-                : JobAdvice.of(symptoms(), seen.group());
+                : JobAdvice.of(symptoms(), seen.group(), probes());
         // More instances would be on the same host.
         boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
         Optional<Advice> longerDelay = cutOff().stream()
@@ -169,6 +165,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 && !seen.disks().wroteData()
                 && !checkFailed
                 && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());
+    }
+
+    private List<ServiceProbe> probes() {
+        return traffic().stream().map(Traffic::probe).toList();
     }
 
     private List<Traffic> traffic() {

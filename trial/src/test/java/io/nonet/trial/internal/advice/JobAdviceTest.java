@@ -8,12 +8,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
 import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.TestingGroups;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,10 +120,46 @@ class JobAdviceTest {
     void namesTheServiceWithoutACheck() {
         Symptoms symptoms =
                 new Symptoms(impact(Disturbance.ROLLING_UPDATE), 1, false, true, 2, false, Optional.empty(), true);
-        assertThat(of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop'}]"), NOMAD))
+        assertThat(of(symptoms, job("'ShutdownDelay':1,'Services':[{'Name':'shop','PortLabel':'http'}]"), NOMAD))
                 .singleElement()
                 .satisfies(advice -> assertThat(advice.lines()).contains("name = \"shop\"", "check {"));
         assertThat(of(NO_FAILURES, job("'Services':[{'Name':'shop'}]"), NOMAD)).isEmpty();
+    }
+
+    /** The service's further JSON, the user's request, and how the advised check begins. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'PortLabel':'http'                                 |               | type = "tcp"
+            'PortLabel':'http'                                 | GET /up?all=1 | type = "http" path = "/up"
+            'PortLabel':'http'                                 | POST /orders  | type = "tcp"
+            'PortLabel':''                                     |               |
+            'PortLabel':'80','Connect':{'SidecarService':{}}   |               |
+            'PortLabel':'80','Connect':{'SidecarService':{}}   | GET /up       | type = "http" path = "/up" expose = true
+            """)
+    void anUpdateAndABadReleaseAdviseTheSameCheck(String service, String request, String check) {
+        Group group = TestingGroups.of(job("'ShutdownDelay':1,'Services':[{'Name':'shop'," + service + "}]"), 2, NOMAD);
+        List<ServiceProbe> probes = ServiceProbe.choose(
+                List.of(group),
+                Optional.empty(),
+                Stream.ofNullable(request).map(ServiceRequest::parse).toList());
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.ROLLING_UPDATE), 1, false, true, 2, false, Optional.empty(), true);
+        BadRelease accepted = new BadRelease(
+                "g",
+                BadRelease.Defect.NEVER_PASSES,
+                BadRelease.Outcome.ACCEPTED,
+                0,
+                Duration.ZERO,
+                Duration.ZERO,
+                false);
+
+        List<Advice> advice = JobAdvice.of(symptoms, group, probes);
+
+        assertThat(advice)
+                .isEqualTo(ReleaseAdvice.of(
+                        group, accepted, new ReleaseAdvice.Seen(false, true, probes, false, Duration.ZERO)))
+                .map(one -> one.lines().replaceAll("\\s+", " ").replaceFirst(".* check \\{ (.*) interval .*", "$1"))
+                .isEqualTo(Stream.ofNullable(check).toList());
     }
 
     @Test
