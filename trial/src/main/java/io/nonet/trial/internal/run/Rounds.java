@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Takes the running jobs of one cluster through one round after another. */
 final class Rounds {
@@ -94,26 +95,36 @@ final class Rounds {
     void release(Agenda agenda) {
         List<Disturbance> wanted =
                 Selection.OF_RELEASE.stream().filter(agenda::take).toList();
-        Optional<Played> release = Optional.empty();
-        for (Disturbance one : Selection.OF_RELEASE) {
-            Consumer<Ending> inVain =
-                    ending -> wanted.stream().filter(one::equals).forEach(own -> log.addInVain(jobs, own, ending));
-            wanted.stream().filter(one::equals).forEach(own -> place.begins(List.of(own)));
-            Optional<Round> round;
-            if (one == Disturbance.RELEASE
-                    || release.filter(played -> RoundJudge.areServing(played.record()))
-                            .isPresent()) {
-                areBack = true;
-                round = prepare(List.of(one), inVain);
-            } else if (release.isPresent()) {
-                round = Optional.of(round(List.of(one), new VersionSwitch(false, Kind.OUTAGE)));
-            } else {
-                inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The release before it has shown nothing."));
-                return;
-            }
-            release = round.flatMap(ready -> play(ready, inVain));
-            release.filter(any -> wanted.contains(one)).ifPresent(played -> add(List.of(one), played));
+        Optional<Played> release =
+                switchVersions(Disturbance.RELEASE, wanted, inVain -> prepare(List.of(Disturbance.RELEASE), inVain));
+        switchVersions(Disturbance.ROLLBACK, wanted, inVain -> prepareRollback(release, inVain));
+    }
+
+    private Optional<Round> prepareRollback(Optional<Played> release, Consumer<Ending> inVain) {
+        List<Disturbance> rollback = List.of(Disturbance.ROLLBACK);
+        if (release.isEmpty()) {
+            inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The release before it has shown nothing."));
+            return Optional.empty();
         }
+        if (!RoundJudge.areServing(release.get().record())) {
+            return Optional.of(round(rollback, new VersionSwitch(false, Kind.OUTAGE)));
+        }
+        // Whatever the release has done wrong, the way back begins where it has ended.
+        areBack = true;
+        return prepare(rollback, inVain);
+    }
+
+    /** Plays the release or the rollback. Only one that is wanted gets a result. */
+    private Optional<Played> switchVersions(
+            Disturbance one, List<Disturbance> wanted, Function<Consumer<Ending>, Optional<Round>> prepare) {
+        boolean isWanted = wanted.contains(one);
+        Consumer<Ending> inVain = isWanted ? ending -> log.addInVain(jobs, one, ending) : ending -> {};
+        if (isWanted) {
+            place.begins(List.of(one));
+        }
+        Optional<Played> played = prepare.apply(inVain).flatMap(round -> play(round, inVain));
+        played.filter(any -> isWanted).ifPresent(own -> add(List.of(one), own));
+        return played;
     }
 
     private void runAlone(Disturbance disturbance) {

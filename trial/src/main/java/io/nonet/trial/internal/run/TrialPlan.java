@@ -4,6 +4,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,16 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
 
     public static TrialPlan of(Selection selection, Topology topology, List<Group> groups) {
         return plan(selection, topology, disturber -> disturber.whyPointless(topology, groups));
+    }
+
+    /** The same for jobs that do not differ from their old versions. */
+    static TrialPlan ofUnchanged(Selection selection, Topology topology, List<Group> groups) {
+        return plan(
+                selection,
+                topology,
+                disturber -> disturber.impact().has(Trait.CHANGES_FILE)
+                        ? Optional.of("the old version is the same job as the new one")
+                        : disturber.whyPointless(topology, groups));
     }
 
     private static TrialPlan plan(

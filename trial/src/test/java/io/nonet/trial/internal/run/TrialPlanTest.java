@@ -68,6 +68,16 @@ class TrialPlanTest {
     }
 
     @Test
+    void skipsTheReleaseOfAJobThatHasNotChanged() {
+        Selection selection = Selection.parse("release,killed-task").withRelease();
+
+        assertThat(TrialPlan.of(selection, NINE, PLAIN).skips()).isEmpty();
+        assertThat(TrialPlan.ofUnchanged(selection, NINE, PLAIN).skips())
+                .map(skip -> skip.disturbance().label() + (skip.isNamed() ? " by name" : ""))
+                .containsExactly("release by name", "rollback");
+    }
+
+    @Test
     void knowsWithoutTheJobsWhatHasTooFewNodes() {
         TrialPlan plan = TrialPlan.of(
                 Selection.USUAL,

@@ -1,0 +1,165 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.observe.Verdict;
+import io.nonet.trial.internal.disturb.Setup;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.ClusterWatch;
+import io.nonet.trial.internal.observe.Disks;
+import io.nonet.trial.internal.observe.Heartbeats;
+import io.nonet.trial.internal.observe.HostLoad;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.traffic.Clients;
+import io.nonet.trial.internal.traffic.Mesh;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Starts jobs and their clients on one cluster, and keeps these asking while the rounds run. */
+final class JobsUnderLoad {
+    /** For a service without a check to begin to listen. */
+    private static final Duration TO_ANSWER = Duration.ofSeconds(30);
+
+    private final TrialOptions options;
+    private final Agenda agenda;
+    private final TrialCluster place;
+    private final Cluster cluster;
+    private final ResultLog log;
+    private final Mishaps mishaps;
+    private final Story story;
+    private final Waits waits;
+    private boolean hadTrouble;
+
+    JobsUnderLoad(
+            TrialOptions options, Agenda agenda, TrialCluster place, Cluster cluster, ResultLog log, Mishaps mishaps) {
+        this.options = options;
+        this.agenda = agenda;
+        this.place = place;
+        this.cluster = cluster;
+        this.log = log;
+        this.mishaps = mishaps;
+        this.story = new Story(cluster.timeline());
+        this.waits = new Waits(cluster.timeline());
+    }
+
+    /** Whether the host or the cluster was in trouble when the jobs failed to start. */
+    boolean hadTrouble() {
+        return hadTrouble;
+    }
+
+    /** Starts the jobs and their clients, and has them disturbed. Returns why it did not get that far. */
+    Optional<Ending> run(TrialJobs jobs, List<ServiceProbe> chosen, Consumer<Rounds> disturb) {
+        // Now, so that the heartbeats during the start count.
+        Heartbeats heartbeats = new Heartbeats(cluster, story);
+        Optional<Ending> failedStart = start(jobs, options.onlyStarts() ? List.of() : chosen);
+        mishaps.requireCompleteAnswers();
+        if (failedStart.isPresent()) {
+            return failedStart;
+        }
+        List<ServiceProbe> probes = chosen;
+        if (new Mesh(cluster, jobs).isUsed()) {
+            Clients clients = new Clients(cluster, jobs, node -> false);
+            try {
+                probes = clients.awaitMesh(chosen, waits, options.limits().requestTimeout());
+            } finally {
+                CleanUp.run(story, "stop the clients", clients::close);
+            }
+        }
+        if (options.onlyStarts()) {
+            return Optional.of(new Ending(
+                    Verdict.PASSED,
+                    jobs.all.stream()
+                            .map(job -> "Job " + job.id() + (job.isBatch() ? " is done." : " is healthy."))
+                            .map(cluster.timeline().redaction()::apply)
+                            .collect(Collectors.joining(" "))));
+        }
+        Set<String> disturbed = ConcurrentHashMap.newKeySet();
+        Clients clients = new Clients(cluster, jobs, disturbed::contains);
+        try {
+            jobs.awaitDeployments();
+            Disks disks = new Disks(cluster, jobs, options.looksAtFiles);
+            Duration timeout = options.limits().requestTimeout();
+            Limits limits = options.limits()
+                    .withRequestTimeout(clients.start(
+                            options.through.isPresent()
+                                    ? clients.through(options.through.get(), probes, timeout)
+                                    : probes,
+                            options.givenRequestTimeout()));
+            clients.pastTheBalancer()
+                    .forEach(service -> agenda.notDone("Service " + service + " was not asked through "
+                            + options.through.orElseThrow().label()
+                            + ". Give it a --request that succeeds there, or choose another with --service."));
+            Map<String, InetSocketAddress> addresses = options.check.isPresent() ? clients.forward() : Map.of();
+            Setup setup = new Setup(
+                    cluster,
+                    jobs,
+                    clients,
+                    disks,
+                    heartbeats,
+                    limits,
+                    options.service,
+                    options.check,
+                    addresses,
+                    disturbed,
+                    new ArrayList<>());
+            stopProbesThatNeverSucceed(setup);
+            if (options.writes) {
+                clients.startWrites(timeout);
+            }
+            clients.keepConnections();
+            disturb.accept(new Rounds(options, setup, place, log, mishaps));
+        } finally {
+            CleanUp.run(story, "stop the clients", clients::close);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
+        try (ClusterWatch watch = new ClusterWatch(cluster, node -> false, Optional::empty)) {
+            return jobs.start(probes).map(problem -> {
+                Optional<String> trouble = watch.trouble().or(() -> HostLoad.measure(cluster));
+                hadTrouble = trouble.isPresent();
+                return new Ending(
+                        mishaps.missingServices.isEmpty() && trouble.isEmpty() ? Verdict.FAILED : Verdict.INCONCLUSIVE,
+                        mishaps.withMissingServices(trouble.map(words -> Findings.excuse(words, problem))
+                                        .orElse(problem))
+                                + new Mesh(cluster, jobs)
+                                        .denied().stream().map("\n"::concat).collect(Collectors.joining()));
+            });
+        }
+    }
+
+    /** A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a certificate, or listens on loopback. */
+    private void stopProbesThatNeverSucceed(Setup setup) {
+        Supplier<List<Requests>> silent = () -> setup.requestsSince(0).stream()
+                .filter(requests -> !requests.probe().isChosen()
+                        && requests.probe().through().isEmpty()
+                        && !requests.anySucceeded())
+                .toList();
+        waits.until(
+                "each service has answered",
+                TO_ANSWER.plus(options.limits().requestTimeout()),
+                () -> silent.get().stream()
+                        .flatMap(requests -> requests.notWorking().stream())
+                        .findFirst());
+        for (Requests requests : silent.get()) {
+            setup.clients().stop(requests.probe());
+            story.warn("Service " + requests.probe().service()
+                    + " is judged only by its health, since it never answered Nonet. "
+                    + requests.notWorking().orElse("") + ".");
+        }
+    }
+}
