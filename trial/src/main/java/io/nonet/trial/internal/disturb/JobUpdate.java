@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The rollout of one version of a job. */
 final class JobUpdate {
@@ -79,14 +80,14 @@ final class JobUpdate {
      */
     Optional<String> awaitEnd(Duration each, Waits.Condition hopeless) {
         Duration limit = each.multipliedBy(turns());
-        Waits.Condition failure = () -> failure().or(hopeless::missing);
+        AtomicReference<Optional<String>> failure = new AtomicReference<>(Optional.empty());
         return stage.waits
-                .until(
-                        "version " + version + " of job " + job.id() + " is rolled out",
-                        limit,
-                        () -> failure.missing().isPresent() ? Optional.empty() : missing())
+                .until("version " + version + " of job " + job.id() + " is rolled out", limit, () -> {
+                    failure.set(failure().or(hopeless::missing));
+                    return failure.get().isPresent() ? Optional.empty() : missing();
+                })
                 .map(missing -> "The update has not ended after " + limit.toSeconds() + " s: " + missing)
-                .or(failure::missing);
+                .or(failure::get);
     }
 
     /** How long one instance may take. */
