@@ -47,13 +47,18 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
     public void run(Stage stage) {
         for (TrialJob job : stage.jobs.all) {
             TrialJob other = stage.jobs.otherVersion(job).orElseThrow();
+            if (other.spec().equals(job.spec())) {
+                continue;
+            }
             // Nobody would go on with a release of which one part has failed.
-            if (!other.spec().equals(job.spec()) && !(isRelease && stage.notes.isHopeless())) {
-                rollOut(stage, job);
-                noteAbruptStops(stage, other, job);
-                if (isRelease) {
-                    noteLostAddresses(stage, other, job);
-                }
+            if (isRelease && stage.notes.isHopeless()) {
+                stage.notes.notShown(job, "its new version was not rolled out, since that of another job had failed");
+                continue;
+            }
+            rollOut(stage, job);
+            noteAbruptStops(stage, other, job);
+            if (isRelease) {
+                noteLostAddresses(stage, other, job);
             }
         }
     }
