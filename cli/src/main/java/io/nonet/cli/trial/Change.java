@@ -10,8 +10,17 @@ import java.util.Set;
  * @param disturbances the labels of those that led to it
  */
 record Change(int file, Advice advice, Set<String> disturbances) {
+    /** The settings by which Nomad decides what becomes of a bad release. It decides the same each time. */
+    private static final Set<String> OF_DEPLOYMENTS =
+            Set.of("auto_revert", "canary", "health_check", "max_parallel", "progress_deadline");
+
     Change {
         disturbances = Set.copyOf(disturbances);
+    }
+
+    /** Whether a job that needs it may survive without it now and then. */
+    boolean mayHelpOnlyNowAndThen() {
+        return !OF_DEPLOYMENTS.contains(advice.stanza());
     }
 
     boolean hasLinesOf(Change other) {

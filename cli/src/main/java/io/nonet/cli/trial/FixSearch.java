@@ -171,7 +171,7 @@ final class FixSearch {
                     .helps()) {
                 continue;
             }
-            if (harmed.isEmpty()) {
+            if (harmed.isEmpty() && change.mayHelpOnlyNowAndThen()) {
                 trials.ruleOutLuck(rest, change.disturbances());
             }
             Improvement own = trials.compare(rest, changes, failed);
@@ -228,7 +228,7 @@ final class FixSearch {
 
     private static String words(JobTried result) {
         if (result.verdict() != Verdict.FAILED) {
-            return Survival.result(result) + (result.advice().isEmpty() ? "" : " by luck");
+            return Survival.result(result) + lacks(result);
         }
         return "not survived ("
                 + (Improvement.losesData(result) ? "data lost, " : "")
@@ -236,6 +236,16 @@ final class FixSearch {
                         .map(any -> Survival.requests(result) + " requests failed, ")
                         .orElse("")
                 + "no answer for " + Survival.seconds(Optional.of(Improvement.outage(result))) + ")";
+    }
+
+    /** What a survivor is still advised. */
+    private static String lacks(JobTried survivor) {
+        List<String> stanzas =
+                survivor.advice().stream().map(Advice::stanza).distinct().toList();
+        if (stanzas.isEmpty()) {
+            return "";
+        }
+        return stanzas.contains("shutdown_delay") ? " by luck" : ", but needs " + String.join(", ", stanzas);
     }
 
     private void decide(Change change, Fate fate, String reason) {

@@ -71,7 +71,7 @@ enum Improvement {
 
     private static boolean isMilder(JobTried one, JobTried other) {
         if (one.verdict() != Verdict.FAILED) {
-            // A survivor gets advice only if it was lucky.
+            // A survivor gets advice only if it was lucky, or a bad release has left harm behind.
             return one.advice().isEmpty() && !other.advice().isEmpty();
         }
         int few = one.failedRequests().orElse(0);

@@ -114,6 +114,22 @@ class FixRunnerTest {
         assertThat(kept(fix(fickle))).containsExactly("delay", "check");
     }
 
+    @ParameterizedTest
+    @CsvSource({"interval, 6", "auto_revert, 4"})
+    void repeatsATrialWithoutAChangeOnlyIfChanceHasAPartInIt(String idle, int expected) {
+        assertThat(kept(fix(drainNeeds(List.of("canary"), "canary", idle)))).containsExactly("canary");
+        assertThat(trials).hasSize(expected);
+    }
+
+    @Test
+    void aSurvivorThatNeedsAutoRevertIsNotCalledLucky() {
+        JsonNode fix = fix((text, any) -> !text.contains("max_parallel")
+                ? fails("max_parallel", "auto_revert")
+                : text.contains("auto_revert") ? SURVIVES : new Fared(Verdict.PASSED, "", 0, List.of("auto_revert")));
+
+        assertThat(fix.at("/changes/1/reason").asText()).contains("without it: survived, but needs auto_revert.");
+    }
+
     @Test
     void keepsChangesThatHelpOnlyTogether() {
         assertThat(kept(fix(drainNeeds(List.of("delay", "check"), "delay", "check"))))
