@@ -2,7 +2,6 @@ package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
@@ -49,7 +48,7 @@ public final class ReleaseAdvice {
     /** Nothing for a system job that has no deployments: no line makes Nomad look at its health. */
     public static List<Advice> of(Group group, BadRelease release, Seen seen) {
         ReleaseAdvice all = new ReleaseAdvice(group, release);
-        if (!group.isSystem() || VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(group.nomad())) {
+        if (group.hasDeployments()) {
             all.toNotice(seen);
             all.toKeepInstances(seen);
             all.toGoBack(seen);

@@ -119,6 +119,11 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                 .orElse(USUAL_KILL_TIMEOUT);
     }
 
+    /** Whether Nomad can follow the health of its new instances. */
+    public boolean hasDeployments() {
+        return !isSystem || VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(nomad);
+    }
+
     /** Whether its deployments wait for a check to pass. */
     public boolean awaitsChecks() {
         return block.update().healthCheck().orElse("checks").equals("checks")

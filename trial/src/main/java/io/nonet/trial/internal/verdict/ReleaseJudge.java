@@ -47,7 +47,11 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
             return Optional.of(Findings.failure(
                     "bad-release-accepted",
                     "Nomad took the broken version of " + group()
-                            + " for a good one. Every instance has its defect until an operator goes back."));
+                            + " for a good one. Every instance has its defect until an operator goes back."
+                            + (group().hasDeployments()
+                                    ? ""
+                                    : " No line of the file helps: Nomad " + group().nomad()
+                                            + " does not look at the health of a system job's new instances.")));
         }
         if (!comesBack()) {
             return Optional.of(Findings.failure(
@@ -95,6 +99,6 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
                                 + ". To wait for it, add --hold "
                                 + (release.after().toMinutes() + 1) + "m."
                         : "")
-                + (release.outcome() == Outcome.REVERTED ? "" : " Nonet then submitted the old version.");
+                + (release.outcome() == Outcome.REVERTED ? "" : " Nonet then brought the old version back.");
     }
 }
