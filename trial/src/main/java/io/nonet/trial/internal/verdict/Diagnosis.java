@@ -73,25 +73,31 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     /** Of the usual advice only that for a gentle handover is left, if old instances were replaced while others served. */
     private List<Advice> adviceAfter(BadRelease release, List<Advice> usual) {
         boolean hasLostAll = new ReleaseJudge(round, seen, release).hasLostAll();
-        boolean failedAtCanary = job.findings().stream()
-                        .anyMatch(note -> note.id().equals(Findings.CANARY_USED))
+        boolean failedAtCanary = seen.group().block().update().canary().orElse(0) > 0
+                && job.findings().stream().anyMatch(note -> note.id().equals(Findings.CANARY_USED))
                 && traffic().stream().anyMatch(some -> !some.requests().failed().isEmpty());
-        Duration start = job.phases().stream()
-                .reduce((earlier, later) -> later)
-                .flatMap(wayBack ->
-                        seen.down().map(down -> Duration.ofNanos(Math.max(0, down.last() - wayBack.begin()))))
-                .orElse(Duration.ZERO);
         return Stream.concat(
                         ReleaseAdvice.of(
                                 seen.group(),
                                 release,
-                                new ReleaseAdvice.Seen(hasLostAll, mayHaveTwin(), probes(), failedAtCanary, start))
+                                new ReleaseAdvice.Seen(
+                                        hasLostAll, mayHaveTwin(), probes(), failedAtCanary, timeToComeBack()))
                                 .stream(),
                         usual.stream()
                                 .filter(any -> release.lost() > 0 && !hasLostAll)
                                 .filter(change -> Set.of("shutdown_delay", "kill_timeout", "check")
                                         .contains(change.stanza())))
                 .toList();
+    }
+
+    /** From the start of the group's own way back. Those of other groups may come before and after it. */
+    private Duration timeToComeBack() {
+        return seen.down()
+                .flatMap(down -> job.phases().stream()
+                        .filter(phase -> phase.begin() < down.last())
+                        .reduce((earlier, later) -> later)
+                        .map(wayBack -> Duration.ofNanos(down.last() - wayBack.begin())))
+                .orElse(Duration.ZERO);
     }
 
     private List<Advice> adviceAfterAFailure() {
