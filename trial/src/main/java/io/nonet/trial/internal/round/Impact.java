@@ -30,9 +30,6 @@ public record Impact(Kind kind, Set<Trait> traits) {
      */
     public String mayFail(boolean hasSingle, Limits limits) {
         boolean acceptsOutage = hasSingle && limits.maxOutage().isPresent();
-        if (hasSingle && !acceptsOutage && has(Trait.BREAKS_RELEASE)) {
-            return "all (single instance)";
-        }
         return switch (kind) {
             case CRASH -> "some (crash)";
             case OUTAGE -> "all (outage)";

@@ -82,12 +82,19 @@ public record RoundRecord(
 
     /** The user's limits. A single instance that a bad release has replaced may be down for any time, unless they name one. */
     public Limits acceptedLimits() {
-        boolean hasLostASingle = jobs.stream().anyMatch(job -> job.groups().stream()
-                .map(GroupRecord::group)
-                .filter(this::isSingle)
-                .flatMap(group -> job.badReleaseOf(group).stream())
-                .anyMatch(release -> release.lost() > 0));
-        return hasLostASingle ? limits.withAnyOutage() : limits;
+        return lostSingles().isEmpty() ? limits : limits.withAnyOutage();
+    }
+
+    /** The groups whose only instance Nomad has stopped for a bad release. */
+    public List<Group> lostSingles() {
+        return jobs.stream()
+                .flatMap(job -> job.groups().stream()
+                        .map(GroupRecord::group)
+                        .filter(group -> isSingle(group)
+                                && job.badReleaseOf(group)
+                                        .filter(release -> release.lost() > 0)
+                                        .isPresent()))
+                .toList();
     }
 
     /** The number of instances of a service. */

@@ -12,11 +12,11 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -76,27 +76,29 @@ final class ResultLog {
                 .toList();
     }
 
-    /** Takes the verdicts of a round, one for each job. They hold for each of its disturbances. */
-    void add(List<Disturbance> round, Impact impact, List<JobTried> verdicts) {
+    /**
+     * Takes the verdicts of a round, one for each job. They hold for each of its disturbances.
+     *
+     * @param mayFail which requests to a verdict's job may fail
+     */
+    void add(List<Disturbance> round, List<JobTried> verdicts, Function<JobTried, String> mayFail) {
         if (mayPutOff && verdicts.stream().anyMatch(one -> Findings.has(one, Findings.CLUSTER_TROUBLE))) {
             round.forEach(one -> putOff(one, "the host was too busy"));
             return;
         }
-        boolean hasSingle = verdicts.stream()
-                .anyMatch(one -> !one.details().orElseThrow().singles().isEmpty());
         for (Disturbance disturbance : round) {
-            Optional<JobTried.Conditions> conditions = Optional.of(new JobTried.Conditions(
-                    impact.mayFail(hasSingle, options.limits()),
-                    shape,
-                    run,
-                    round.stream()
-                            .filter(other -> other != disturbance)
-                            .map(Disturbance::label)
-                            .toList()));
+            List<String> others = round.stream()
+                    .filter(other -> other != disturbance)
+                    .map(Disturbance::label)
+                    .toList();
             finish(
                     disturbance,
                     verdicts.stream()
-                            .map(one -> completed(one, disturbance.label(), List.of(), conditions))
+                            .map(one -> completed(
+                                    one,
+                                    disturbance.label(),
+                                    List.of(),
+                                    Optional.of(new JobTried.Conditions(mayFail.apply(one), shape, run, others))))
                             .toList());
         }
     }
@@ -106,7 +108,9 @@ final class ResultLog {
         if (mayPutOff && ending.verdict() != Verdict.UNSUPPORTED) {
             putOff(disturbance, ending.reason());
         } else {
-            add(List.of(disturbance), Disturber.of(disturbance).impact(), forAll(jobs, disturbance, ending, List.of()));
+            add(List.of(disturbance), forAll(jobs, disturbance, ending, List.of()), any -> Disturber.of(disturbance)
+                    .impact()
+                    .mayFail(false, options.limits()));
         }
     }
 

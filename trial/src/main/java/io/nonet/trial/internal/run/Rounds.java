@@ -175,7 +175,7 @@ final class Rounds {
     }
 
     private void add(List<Disturbance> round, Played played) {
-        log.add(round, played.record().impact(), played.verdicts());
+        log.add(round, played.verdicts(), one -> RoundJudge.mayFail(played.record(), one));
     }
 
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */

@@ -45,7 +45,6 @@ public final class RoundJudge {
 
     private final RoundRecord round;
     private final JobRecord job;
-    private final Limits limits;
     private final Impact impact;
     private final List<Traffic> traffic;
     private final List<Finding> ofCheck;
@@ -57,7 +56,6 @@ public final class RoundJudge {
     private RoundJudge(RoundRecord round, JobRecord job) {
         this.round = round;
         this.job = job;
-        this.limits = round.acceptedLimits();
         this.impact = round.impact();
         this.traffic = round.traffic().stream()
                 .filter(some -> groups().anyMatch(some.probe()::reaches))
@@ -70,6 +68,26 @@ public final class RoundJudge {
         return round.jobs().stream()
                 .map(job -> new RoundJudge(round, job).verdict())
                 .toList();
+    }
+
+    /** Which requests to the job of a result may fail, and why, in a few words. */
+    public static String mayFail(RoundRecord round, JobTried result) {
+        String id = result.details().orElseThrow().job();
+        boolean mayBeDown = round.jobs().stream()
+                .filter(job -> job.id().equals(id))
+                .map(job -> new RoundJudge(round, job))
+                .anyMatch(RoundJudge::asksALostSingle);
+        if (mayBeDown && round.limits().maxOutage().isEmpty()) {
+            return "all (single instance)";
+        }
+        return round.impact()
+                .mayFail(round.groups().stream().map(GroupRecord::group).anyMatch(round::isSingle), round.limits());
+    }
+
+    private boolean asksALostSingle() {
+        return traffic.stream()
+                .anyMatch(some ->
+                        sharesALostSingle(groups().filter(some.probe()::reaches).toList()));
     }
 
     /** Whether the jobs can take the next disturbance as they are. */
@@ -153,10 +171,9 @@ public final class RoundJudge {
                 ruling.reason(),
                 requests.stream().map(some -> some.all().size()).reduce(Integer::sum),
                 requests.stream().map(some -> some.failed().size()).reduce(Integer::sum),
-                requests.stream()
-                        .map(Requests::silence)
-                        .max(Comparator.naturalOrder())
-                        .map(computedOutage()::plus),
+                traffic.stream()
+                        .map(some -> some.requests().silence().plus(computedOutage(some.probe())))
+                        .max(Comparator.naturalOrder()),
                 backAfter(),
                 job.leftovers(),
                 impact.has(Trait.GOES_BACK)
@@ -182,8 +199,9 @@ public final class RoundJudge {
         return job.badReleaseOf(seen.group()).map(release -> new ReleaseJudge(round, seen, release));
     }
 
-    private Duration computedOutage() {
+    private Duration computedOutage(ServiceProbe probe) {
         return releases()
+                .filter(release -> probe.reaches(release.seen().group()))
                 .map(ReleaseJudge::computedOutage)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
@@ -191,6 +209,7 @@ public final class RoundJudge {
 
     /** Nobody expects answers without power, so the outage has a limit only if the user gave one. */
     private void judgeReturnOfPower() {
+        Limits limits = round.limits();
         backAfter()
                 .filter(time -> impact.has(Trait.CUTS_ALL_POWER)
                         && limits.maxOutage()
@@ -323,6 +342,7 @@ public final class RoundJudge {
             return;
         }
         List<Span> accepted = acceptedOutages(groups);
+        Limits limits = limitsOf(groups);
         found.addAll(some.requests().judge(impact.kind(), round.instances(probe), limits, request -> accepted.stream()
                 .anyMatch(down -> explains(down, request))));
         // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
@@ -347,10 +367,19 @@ public final class RoundJudge {
         }
     }
 
+    /** A single instance that a bad release has replaced excuses only its own outage, and that of the groups that need it. */
+    private Limits limitsOf(List<Group> groups) {
+        return sharesALostSingle(groups) ? round.acceptedLimits() : round.limits();
+    }
+
+    private boolean sharesALostSingle(List<Group> groups) {
+        return round.lostSingles().stream().anyMatch(lost -> groups.contains(lost) || needs(groups, lost));
+    }
+
     /** When single instances were down that these groups need, if the user accepts outages. */
     private List<Span> acceptedOutages(List<Group> groups) {
         return round.groups().stream()
-                .filter(needed -> limits.maxOutage().isPresent()
+                .filter(needed -> limitsOf(List.of(needed.group())).maxOutage().isPresent()
                         && round.isSingle(needed.group())
                         && needs(groups, needed.group()))
                 .flatMap(needed -> needed.down().stream())
@@ -358,7 +387,8 @@ public final class RoundJudge {
     }
 
     private boolean explains(Span down, Answered request) {
-        return request.startNanos() > down.first() - limits.oneLostRequest().toNanos()
+        return request.startNanos()
+                        > down.first() - round.limits().oneLostRequest().toNanos()
                 && request.startNanos() < down.last() + TO_FOLLOW.toNanos();
     }
 
@@ -380,6 +410,7 @@ public final class RoundJudge {
 
     private void judgeGroup(GroupRecord seen) {
         Group group = seen.group();
+        Limits limits = limitsOf(List.of(group));
         boolean judgesOutages = impact.kind() != Kind.OUTAGE;
         group.services().stream()
                 .map(ServiceBlock::name)
@@ -443,6 +474,7 @@ public final class RoundJudge {
 
     /** A service without requests must have a healthy instance whenever no request may fail. */
     private void judgeByHealth(Group group, String service) {
+        Limits limits = limitsOf(List.of(group));
         boolean mayBeDown = impact.kind() == Kind.CRASH
                 || (round.instances(service) == 1 && limits.maxOutage().isPresent());
         Optional.ofNullable(round.servicesDown().get(service))

@@ -9,6 +9,7 @@ import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.SavedRounds;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,16 @@ class ReleaseJudgeTest {
                 saved.timeZero());
 
         assertThat(RoundJudge.verdicts(limited)).map(JobTried::verdict).containsExactly(expected);
+    }
+
+    /** Job shop has two groups with services, which served throughout, and a single worker, which was lost. */
+    @Test
+    void aLostWorkerIsNoOutageOfTheServicesBesideIt() throws IOException {
+        RoundRecord round = SavedRounds.read("unstartable-release.three-groups-and-a-system-job");
+        List<JobTried> verdicts = RoundJudge.verdicts(round);
+
+        assertThat(verdicts.get(0).longestSilence().orElseThrow()).isLessThan(Duration.ofSeconds(2));
+        assertThat(verdicts).map(one -> RoundJudge.mayFail(round, one)).containsOnly("none (no crash)");
     }
 
     @Test
