@@ -78,10 +78,12 @@ final class BrokenDeployment {
                 update.limitOfOne().multipliedBy(update.turns()).plus(BadRelease.LIFETIME),
                 TO_SHOW,
                 () -> look() == State.OPEN ? Optional.of(progress()) : Optional.empty());
-        if (state == State.BLOCKED && !stage.limits.hold().isZero()) {
+        Duration hold = Collections.max(
+                List.of(stage.limits.hold(), lost == old.size() ? group.timeToGiveUp(stage.limits) : Duration.ZERO));
+        if (state == State.BLOCKED && !hold.isZero()) {
             stage.waits.until(
                     "Nomad gives the broken version up",
-                    stage.limits.hold(),
+                    hold,
                     () -> look() == State.GIVEN_UP ? Optional.empty() : Optional.of(progress()));
         }
         update.deployment().ifPresent(canaries::count);

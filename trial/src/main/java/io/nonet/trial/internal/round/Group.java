@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -141,6 +142,22 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
         return progress.isZero() || block.reschedule().isOff()
                 ? block.update().healthyDeadline().orElse(Strategy.HEALTHY_DEADLINE)
                 : progress;
+    }
+
+    /** Whether Nomad gives a version up before that deadline if its instances fail: it replaces none, or only so many. */
+    private boolean mayGiveUpEarly() {
+        return block.update().progressDeadline().equals(Optional.of(Duration.ZERO))
+                || !block.reschedule().isUnlimited().orElse(true);
+    }
+
+    /**
+     * How long to wait for Nomad to give up a version that has stopped all old instances, before the deadline alone decides whether the
+     * outage is too long.
+     */
+    public Duration timeToGiveUp(Limits limits) {
+        return limits.maxOutage()
+                .filter(limit -> mayGiveUpEarly() && revertsByItself() && limit.compareTo(deploymentDeadline()) < 0)
+                .orElse(Duration.ZERO);
     }
 
     public boolean revertsByItself() {
