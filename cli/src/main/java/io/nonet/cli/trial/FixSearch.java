@@ -163,27 +163,36 @@ final class FixSearch {
         Set<String> harmed = failed.stream()
                 .filter(label -> trials.compareKnown(NO_CHANGES, changes, Set.of(label)) == Improvement.WORSE)
                 .collect(Collectors.toSet());
+        List<Change> kept = changes;
         for (int i = changes.size() - 1; i >= 0; i--) {
             Change change = changes.get(i);
-            List<Change> rest = without(changes, change);
-            // Most are missed where they were advised, which spares the other disturbances.
-            if (trials.compare(rest, changes, union(change.disturbances(), harmed))
-                    .helps()) {
-                continue;
-            }
-            if (harmed.isEmpty() && change.mayHelpOnlyNowAndThen()) {
-                trials.ruleOutLuck(rest, change.disturbances());
-            }
-            Improvement own = trials.compare(rest, changes, failed);
-            // Only the changes together are shown to help as long as the rest has no result.
-            boolean isInDoubt = own == Improvement.UNKNOWN
-                    && !trials.compareKnown(NO_CHANGES, rest, failed).helps();
-            if (!own.helps() && !isInDoubt) {
-                drop(change, rest, changes, failed);
-                return withoutNeedless(rest);
+            if (!isMissed(change, kept, harmed)) {
+                drop(change, without(kept, change), kept, failed);
+                kept = without(kept, change);
+                if (!harmed.isEmpty()) {
+                    break;
+                }
             }
         }
-        return changes;
+        // One may have been missed only beside another that is gone now.
+        return kept.equals(changes) ? changes : withoutNeedless(kept);
+    }
+
+    /** @param harmed the disturbances in which the jobs do worse with all these changes than with none */
+    private boolean isMissed(Change change, List<Change> changes, Set<String> harmed) {
+        List<Change> rest = without(changes, change);
+        // Most are missed where they were advised, which spares the other disturbances.
+        if (trials.compare(rest, changes, union(change.disturbances(), harmed)).helps()) {
+            return true;
+        }
+        if (harmed.isEmpty() && change.mayHelpOnlyNowAndThen()) {
+            trials.ruleOutLuck(rest, change.disturbances());
+        }
+        Improvement own = trials.compare(rest, changes, failed);
+        // Only the changes together are shown to help as long as the rest has no result.
+        return own.helps()
+                || (own == Improvement.UNKNOWN
+                        && !trials.compareKnown(NO_CHANGES, rest, failed).helps());
     }
 
     private void drop(Change change, List<Change> without, List<Change> with, Set<String> disturbances) {

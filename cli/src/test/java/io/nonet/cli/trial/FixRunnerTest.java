@@ -121,6 +121,15 @@ class FixRunnerTest {
         assertThat(trials).hasSize(expected);
     }
 
+    /** The first, all four, one without each, and the last with all disturbances. */
+    @Test
+    void doesNotTryANeededChangeAgainAfterEachThatItDrops() {
+        World world = drainNeeds(List.of("check"), "max_parallel", "auto_revert", "progress_deadline", "check");
+
+        assertThat(kept(fix(world))).containsExactly("check");
+        assertThat(trials).hasSize(7);
+    }
+
     @Test
     void aSurvivorThatNeedsAutoRevertIsNotCalledLucky() {
         JsonNode fix = fix((text, any) -> !text.contains("max_parallel")
