@@ -193,7 +193,7 @@ public final class JobAdvice {
         return of(symptoms, group, List.of());
     }
 
-    /** @param probes those that reach the group */
+    /** For a group that these probes reach. */
     public static List<Advice> of(Symptoms symptoms, Group group, List<ServiceProbe> probes) {
         return Stream.of(
                         RULES.stream()

@@ -80,14 +80,15 @@ final class JobUpdate {
      */
     Optional<String> awaitEnd(Duration each, Waits.Condition hopeless) {
         Duration limit = each.multipliedBy(turns());
-        AtomicReference<Optional<String>> failure = new AtomicReference<>(Optional.empty());
+        AtomicReference<String> failure = new AtomicReference<>();
         return stage.waits
                 .until("version " + version + " of job " + job.id() + " is rolled out", limit, () -> {
-                    failure.set(failure().or(hopeless::missing));
-                    return failure.get().isPresent() ? Optional.empty() : missing();
+                    Optional<String> found = failure().or(hopeless::missing);
+                    found.ifPresent(failure::set);
+                    return found.isPresent() ? Optional.empty() : missing();
                 })
                 .map(missing -> "The update has not ended after " + limit.toSeconds() + " s: " + missing)
-                .or(failure::get);
+                .or(() -> Optional.ofNullable(failure.get()));
     }
 
     /** How long one instance may take. */
