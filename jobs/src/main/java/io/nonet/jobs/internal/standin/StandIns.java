@@ -36,6 +36,9 @@ public final class StandIns {
     static final String PROGRAM = "/usr/local/lib/nonet/stand-in";
 
     private static final String SUCCEEDS = "/usr/bin/true";
+    /** On a busy host, Docker needs more than the usual timeout of a second just to start a script. */
+    private static final Duration SHORTEST_SCRIPT_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Set<String> CONTAINER_DRIVERS = Set.of("docker", "podman", "containerd-driver");
     /** Those that decide how a container is reached, and what it mounts. */
     private static final List<String> KEPT_SETTINGS =
@@ -150,6 +153,9 @@ public final class StandIns {
                 .forEach(check -> {
                     changes.add("script checks pass while their task runs");
                     editor.at(check.origin()).put("Command", SUCCEEDS).remove("Args");
+                    if (check.cycle().minus(check.interval()).compareTo(SHORTEST_SCRIPT_TIMEOUT) < 0) {
+                        editor.at(check.origin()).put("Timeout", SHORTEST_SCRIPT_TIMEOUT.toNanos());
+                    }
                 });
     }
 

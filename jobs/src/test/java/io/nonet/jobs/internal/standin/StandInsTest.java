@@ -5,9 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.values.Texts;
 import io.nonet.jobs.testing.TestingJob;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class StandInsTest {
+    @Test
+    void aScriptThatIsSaidToPassGetsTimeToStart() {
+        JobSpec job = TestingJob.job("""
+                {'Tasks': [{'Name': 'main', 'Driver': 'docker', 'Config': {'image': 'a'}}],
+                 'Services': [{'Name': 'api', 'Checks': [
+                   {'Type': 'script', 'Interval': 10000000000, 'Timeout': 1000000000},
+                   {'Type': 'script', 'Interval': 10000000000, 'Timeout': 9000000000},
+                   {'Type': 'tcp', 'Interval': 10000000000, 'Timeout': 1000000000}]}]}""");
+
+        assertThat(new StandIns(job).spec.json().findValues("Timeout"))
+                .map(nanos -> Duration.ofNanos(nanos.asLong()).toSeconds())
+                .containsExactly(5L, 9L, 1L);
+    }
+
     @Test
     void aStandInListensWhereEnvoyForwardsToAndNotWhereEnvoyListens() {
         JobSpec job = TestingJob.job("""
