@@ -1,7 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -35,6 +37,17 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
     /** Whether the old version would serve again without an operator. */
     boolean comesBack() {
         return release.outcome() == Outcome.REVERTED || (release.outcome() == Outcome.STOPPED && !hasLostAll());
+    }
+
+    /** Whether the group has failed in a way that its file alone decides, so that no trouble of the cluster explains it. */
+    boolean failsByItsFile() {
+        if (release.outcome() == Outcome.ACCEPTED) {
+            return !group().hasDeployments() || (release.defect() == Defect.NEVER_PASSES && !group().awaitsChecks());
+        }
+        Strategy update = group().block().update();
+        boolean stopsAllAtOnce =
+                update.canary().orElse(0) == 0 && update.maxParallel().orElse(1) >= group().count();
+        return !comesBack() && stopsAllAtOnce && !group().revertsByItself();
     }
 
     /** By how much the group's outage would have been longer if Nonet had waited for Nomad's deadline. */

@@ -262,7 +262,9 @@ public final class RoundJudge {
         // No trouble elsewhere explains that an instance leaves its data behind.
         boolean lostData = findings.stream().anyMatch(GroupData::isLoss);
         if (Findings.anyFailure(findings)
-                && (round.trouble().isEmpty() || (lostData && impact.kind() != Kind.INDIRECT))) {
+                && (round.trouble().isEmpty()
+                        || (lostData && impact.kind() != Kind.INDIRECT)
+                        || releases().anyMatch(ReleaseJudge::failsByItsFile))) {
             return new Ruling(Verdict.FAILED, failures);
         }
         if (Findings.anyFailure(findings)) {
