@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,10 +33,8 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Defaults of the block {@code update}. */
-    public static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
-
-    public static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
+    /** Default of the block {@code update}. */
+    private static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
         return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
@@ -121,6 +120,11 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                 .orElse(USUAL_KILL_TIMEOUT);
     }
 
+    /** Whether Nomad can follow the health of its new instances. */
+    public boolean hasDeployments() {
+        return !isSystem || VersionFacts.SYSTEM_DEPLOYMENTS.holdsFor(nomad);
+    }
+
     /** Whether its deployments wait for a check to pass. */
     public boolean awaitsChecks() {
         return block.update().healthCheck().orElse("checks").equals("checks")
@@ -136,8 +140,24 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
     public Duration deploymentDeadline() {
         Duration progress = block.update().progressDeadline().orElse(PROGRESS_DEADLINE);
         return progress.isZero() || block.reschedule().isOff()
-                ? block.update().healthyDeadline().orElse(HEALTHY_DEADLINE)
+                ? block.update().healthyDeadline().orElse(Strategy.HEALTHY_DEADLINE)
                 : progress;
+    }
+
+    /** Whether Nomad gives a version up before that deadline if its instances fail: it replaces none, or only so many. */
+    private boolean mayGiveUpEarly() {
+        return block.update().progressDeadline().equals(Optional.of(Duration.ZERO))
+                || !block.reschedule().isUnlimited().orElse(true);
+    }
+
+    /**
+     * How long to wait for Nomad to give up a version that has stopped all old instances, before the deadline alone decides whether the
+     * outage is too long.
+     */
+    public Duration timeToGiveUp(Limits limits) {
+        return limits.maxOutage()
+                .filter(limit -> mayGiveUpEarly() && revertsByItself() && limit.compareTo(deploymentDeadline()) < 0)
+                .orElse(Duration.ZERO);
     }
 
     public boolean revertsByItself() {

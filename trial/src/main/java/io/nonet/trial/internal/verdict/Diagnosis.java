@@ -12,6 +12,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Comparator;
@@ -72,24 +73,15 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     /** Of the usual advice only that for a gentle handover is left, if old instances were replaced while others served. */
     private List<Advice> adviceAfter(BadRelease release, List<Advice> usual) {
         boolean hasLostAll = new ReleaseJudge(round, seen, release).hasLostAll();
-        boolean failedAtCanary = job.findings().stream()
-                        .anyMatch(note -> note.id().equals(Findings.CANARY_USED))
+        boolean failedAtCanary = seen.group().block().update().canary().orElse(0) > 0
+                && job.findings().stream().anyMatch(note -> note.id().equals(Findings.CANARY_USED))
                 && traffic().stream().anyMatch(some -> !some.requests().failed().isEmpty());
-        Duration start = job.phases().stream()
-                .reduce((earlier, later) -> later)
-                .flatMap(wayBack ->
-                        seen.down().map(down -> Duration.ofNanos(Math.max(0, down.last() - wayBack.begin()))))
-                .orElse(Duration.ZERO);
         return Stream.concat(
                         ReleaseAdvice.of(
                                 seen.group(),
                                 release,
                                 new ReleaseAdvice.Seen(
-                                        hasLostAll,
-                                        mayHaveTwin(),
-                                        traffic().stream().map(Traffic::probe).toList(),
-                                        failedAtCanary,
-                                        start))
+                                        hasLostAll, mayHaveTwin(), probes(), failedAtCanary, timeToComeBack()))
                                 .stream(),
                         usual.stream()
                                 .filter(any -> release.lost() > 0 && !hasLostAll)
@@ -98,10 +90,20 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 .toList();
     }
 
+    /** From the start of the group's own way back. Those of other groups may come before and after it. */
+    private Duration timeToComeBack() {
+        return seen.down()
+                .flatMap(down -> job.phases().stream()
+                        .filter(phase -> phase.begin() < down.last())
+                        .reduce((earlier, later) -> later)
+                        .map(wayBack -> Duration.ofNanos(down.last() - wayBack.begin())))
+                .orElse(Duration.ZERO);
+    }
+
     private List<Advice> adviceAfterAFailure() {
         List<Advice> all = traffic().isEmpty()
                 ? JobAdvice.forOutage(symptoms(), seen.group())
-                : JobAdvice.of(symptoms(), seen.group());
+                : JobAdvice.of(symptoms(), seen.group(), probes());
         // More instances would be on the same host.
         boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
         Optional<Advice> longerDelay = cutOff().stream()
@@ -169,6 +171,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 && !seen.disks().wroteData()
                 && !checkFailed
                 && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());
+    }
+
+    private List<ServiceProbe> probes() {
+        return traffic().stream().map(Traffic::probe).toList();
     }
 
     private List<Traffic> traffic() {

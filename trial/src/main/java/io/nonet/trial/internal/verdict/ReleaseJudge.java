@@ -1,7 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.round.BadRelease;
+import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -37,6 +39,17 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
         return release.outcome() == Outcome.REVERTED || (release.outcome() == Outcome.STOPPED && !hasLostAll());
     }
 
+    /** Whether the group has failed in a way that its file alone decides, so that no trouble of the cluster explains it. */
+    boolean failsByItsFile() {
+        if (release.outcome() == Outcome.ACCEPTED) {
+            return !group().hasDeployments() || (release.defect() == Defect.NEVER_PASSES && !group().awaitsChecks());
+        }
+        Strategy update = group().block().update();
+        boolean stopsAllAtOnce =
+                update.canary().orElse(0) == 0 && update.maxParallel().orElse(1) >= group().count();
+        return !comesBack() && stopsAllAtOnce && !group().revertsByItself();
+    }
+
     /** By how much the group's outage would have been longer if Nonet had waited for Nomad's deadline. */
     Duration computedOutage() {
         return hasLostAll() ? release.computed() : Duration.ZERO;
@@ -47,7 +60,11 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
             return Optional.of(Findings.failure(
                     "bad-release-accepted",
                     "Nomad took the broken version of " + group()
-                            + " for a good one. Every instance has its defect until an operator goes back."));
+                            + " for a good one. Every instance has its defect until an operator goes back."
+                            + (group().hasDeployments()
+                                    ? ""
+                                    : " No line of the file helps: Nomad " + group().nomad()
+                                            + " does not look at the health of a system job's new instances.")));
         }
         if (!comesBack()) {
             return Optional.of(Findings.failure(
@@ -95,6 +112,6 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
                                 + ". To wait for it, add --hold "
                                 + (release.after().toMinutes() + 1) + "m."
                         : "")
-                + (release.outcome() == Outcome.REVERTED ? "" : " Nonet then submitted the old version.");
+                + (release.outcome() == Outcome.REVERTED ? "" : " Nonet then brought the old version back.");
     }
 }
