@@ -1,6 +1,7 @@
 package io.nonet.cli.trial;
 
 import io.nonet.cli.command.TemporaryFolder;
+import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -64,7 +65,7 @@ final class OldFiles implements AutoCloseable {
         JobFile old = JobFile.read(revision.copy(path, false)
                 .orElseThrow(() -> new JobFileException("--from: revision " + name + " has no file " + path
                         + ". If the file had another name, save the old one with git show, and name that.")));
-        if (old.hcl().matches("(?s).*file(exists|set|base64)?\\s*\\(.*")) {
+        if (!ReadFiles.of(old.hcl()).isEmpty()) {
             old = JobFile.read(revision.copy(path, true).orElseThrow());
         }
         List<Path> variables = new ArrayList<>();

@@ -1,16 +1,16 @@
 package io.nonet.cli.trial;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cli.command.Git;
+import io.nonet.cli.command.Git.Answer;
 import io.nonet.scenarios.workload.JobFileException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Copies files as they were in a revision of their Git repository. It uses an index of its own, so the user's working tree, index and refs
@@ -42,9 +42,9 @@ final class Revision {
         if (!commit.hasSucceeded()) {
             throw new JobFileException("--from: expected a job file, or a revision in the Git repository of " + file
                     + ", found neither for '" + name + "'."
-                    + (commit.text().isEmpty()
+                    + (commit.complaint().isEmpty()
                             ? " A shallow clone, as in CI, may first need git fetch."
-                            : " Git says: " + commit.text()));
+                            : " Git says: " + commit.complaint()));
         }
     }
 
@@ -74,34 +74,16 @@ final class Revision {
 
     private String require(Answer answer) {
         if (!answer.hasSucceeded()) {
-            throw new JobFileException("--from: Git cannot copy the files of revision " + name + ": " + answer.text());
+            throw new JobFileException(
+                    "--from: Git cannot copy the files of revision " + name + ": " + answer.complaint());
         }
-        return answer.text();
+        return answer.line().orElseThrow();
     }
-
-    private record Answer(boolean hasSucceeded, String text) {}
 
     private Answer git(Path folder, String... arguments) {
         // A split index would put a file into the user's repository.
-        List<String> command = new ArrayList<>(List.of("git", "-c", "core.splitIndex=false"));
-        command.addAll(List.of(arguments));
-        ProcessBuilder git = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true);
-        git.environment().put("GIT_INDEX_FILE", copies.resolve("index").toString());
-        // Git sets these for its hooks, relative to another folder.
-        git.environment().keySet().removeAll(List.of("GIT_DIR", "GIT_WORK_TREE"));
-        try {
-            Process process = git.start();
-            String text = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-            return new Answer(process.waitFor() == 0, text);
-        } catch (IOException e) {
-            throw new JobFileException(
-                    "--from: there is no file '" + name + "', and a revision needs the command git: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new JobFileException("--from: interrupted");
-        }
+        return new Git(folder, Map.of("GIT_INDEX_FILE", copies.resolve("index").toString()))
+                .run(Stream.concat(Stream.of("-c", "core.splitIndex=false"), Stream.of(arguments))
+                        .toArray(String[]::new));
     }
 }
