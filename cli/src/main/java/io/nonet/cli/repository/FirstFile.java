@@ -30,7 +30,8 @@ public record FirstFile(List<Examined> files) {
             """.formatted(SCHEMA);
 
     /** Such names say nothing without their folder. */
-    private static final Set<String> COMMON_NAMES = Set.of("nomad", "job", "main", "deploy", "app");
+    private static final Set<String> COMMON_NAMES =
+            Set.of("nomad", "job", "jobs", "main", "deploy", "app", "conf", "config");
 
     private static final int COMMENT_WIDTH = 120;
 
@@ -58,8 +59,10 @@ public record FirstFile(List<Examined> files) {
 
     private static String shortName(String path) {
         List<String> names = List.of(JobSearch.withoutEndings(path).split("/", -1));
-        String last = names.get(names.size() - 1);
-        return names.size() > 1 && COMMON_NAMES.contains(last) ? names.get(names.size() - 2) : last;
+        return names.stream()
+                .filter(name -> !COMMON_NAMES.contains(name))
+                .reduce((outer, inner) -> inner)
+                .orElse(names.get(names.size() - 1));
     }
 
     private static List<String> entry(Examined file) {

@@ -266,7 +266,7 @@ class JobsFileTest {
                                 new Examined("a/web.nomad", broken, broken),
                                 new Examined("b/web.nomad", sound, sound),
                                 new Examined("b/web.nomad.j2", sound, sound),
-                                new Examined("db/nomad.job", broken, sound)))
+                                new Examined("db/conf/nomad.job", broken, sound)))
                         .text());
 
         List<JobEntry> jobs = repository.chosen();

@@ -62,7 +62,7 @@ public record JobFinding(
 
     /** Such as {@code outage in lost-client}. */
     public String title() {
-        return id + (isOfDisturbance() ? " in " + step : "");
+        return id + (isOfDisturbance() && kind != Kind.WARNING ? " in " + step : "");
     }
 
     /** Its text, and what to change. */
