@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * is mostly waiting. A trial has the computer to itself, and shares its disturbances among clusters. For one use.
  */
 final class JobQueue {
-    private static final int STARTS_PER_PROCESSOR = 2;
+    /** Two small clusters, or one of the usual size. */
+    private static final double NODES_PER_PROCESSOR = 10;
     /** For a small cluster and its tasks. */
     private static final int MEGABYTES_PER_START = 2000;
 
@@ -111,8 +112,12 @@ final class JobQueue {
                 .min(Comparator.naturalOrder());
         return wanted.orElseGet(() -> {
             EngineCapacity host = EngineCapacity.read();
-            long borne =
-                    Math.min((long) STARTS_PER_PROCESSOR * host.processors(), host.megabytes() / MEGABYTES_PER_START);
+            double nodes = starts.stream()
+                    .mapToInt(turn -> turn.topology().nodes().size())
+                    .average()
+                    .orElse(1);
+            long perProcessor = (long) Math.max(1, Math.min(2, NODES_PER_PROCESSOR / nodes));
+            long borne = Math.min(perProcessor * host.processors(), host.megabytes() / MEGABYTES_PER_START);
             return (int) Math.max(1, Math.min(Shares.MOST_CLUSTERS, borne));
         });
     }

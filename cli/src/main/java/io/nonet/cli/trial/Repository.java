@@ -11,7 +11,6 @@ import io.nonet.cli.repository.JobKey;
 import io.nonet.cli.repository.JobsFile;
 import io.nonet.cli.repository.Setting;
 import io.nonet.jobs.internal.values.SecretValues;
-import io.nonet.observe.Redaction;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.NearestWord;
 import java.nio.file.Files;
@@ -119,12 +118,12 @@ final class Repository {
         }
     }
 
-    /** Removes the values that any job takes from the environment or from a file. */
-    Redaction secrets() {
-        return Redaction.of(SecretValues.toHide(file.jobs().stream()
+    /** The texts to hide for the values that any job takes from the environment or from a file. */
+    List<String> secrets() {
+        return SecretValues.toHide(file.jobs().stream()
                 .flatMap(job -> job.valuesFromElsewhere(context.environment()).stream())
                 .distinct()
-                .toList()));
+                .toList());
     }
 
     /** A file on the command line runs without the settings of its job. This says how to get those. */

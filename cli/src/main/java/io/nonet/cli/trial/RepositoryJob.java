@@ -9,6 +9,7 @@ import io.nonet.cli.repository.Render;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
+import io.nonet.observe.Redaction;
 import io.nonet.observe.VisibleText;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.DryRun;
@@ -136,7 +137,7 @@ final class RepositoryJob {
         } catch (Render.FailedException e) {
             // The command has the environment, and so the secrets of all jobs.
             throw e.without(options.settings.applyTo(new JobFile("", ""))::withoutSecrets)
-                    .without(repository.secrets()::apply);
+                    .without(Redaction.of(repository.secrets())::apply);
         }
     }
 
@@ -171,6 +172,8 @@ final class RepositoryJob {
                     .orElse(List.of());
             TrialOptions trial = options.trial(context, files, old, options.selection(false));
             trial.foundInFolder = files.stream().map(JobFile::name).collect(Collectors.toSet());
+            // Like a render command, a check has the secrets of all jobs in its environment.
+            trial.secrets = trial.check.isPresent() ? repository.secrets() : List.of();
             steps.read(trial, base, machine, true);
             if (!trial.onlyStarts()
                     && trial.read.orElseThrow().stream()

@@ -80,6 +80,7 @@ final class ClusterTrial {
      */
     Optional<Ending> run() {
         try {
+            cluster.timeline().keepSecret(options.secrets);
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()
                     .keepSecret(SecretValues.toHide(

@@ -45,6 +45,9 @@ public final class TrialOptions {
     /** Those that share a round, and get their own only if a job notices that. */
     public List<Disturbance> together = List.of();
 
+    /** Texts that the run hides besides the values of its jobs. */
+    public List<String> secrets = List.of();
+
     public long seed;
     public boolean hasControl = true;
     /** Whether data that is left behind counts against a job. */
