@@ -1,9 +1,8 @@
 package io.nonet.cli.repository;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.TemporaryFolder;
+import io.nonet.cli.command.UserShell;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
@@ -76,7 +75,7 @@ public final class Render {
 
     /** Returns what went wrong. */
     private static Optional<String> await(Process process) {
-        ShutdownHook hook = new ShutdownHook("end a render command", () -> stop(process));
+        ShutdownHook hook = new ShutdownHook("end a render command", () -> UserShell.stop(process));
         hook.add();
         try {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
@@ -88,32 +87,17 @@ public final class Render {
             Thread.currentThread().interrupt();
             return Optional.of("was interrupted");
         } finally {
-            stop(process);
+            UserShell.stop(process);
             hook.remove();
         }
     }
 
-    private static void stop(Process process) {
-        // The shell first, which would otherwise go on with its next command.
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroy();
-        children.forEach(ProcessHandle::destroy);
-    }
-
-    /** Whole lines only: part of a line could be part of a secret, which nobody would recognize. */
     private static FailedException failed(String template, String problem, Path output) throws IOException {
-        try (InputStream text = Files.newInputStream(output)) {
-            long skipped = Math.max(0, Files.size(output) - SHOWN_BYTES);
-            text.skipNBytes(skipped);
-            List<String> lines = new String(text.readNBytes(SHOWN_BYTES), UTF_8)
-                    .lines()
-                    .skip(skipped > 0 ? 1 : 0)
-                    .toList();
-            return new FailedException("The render command of " + template + " " + problem + "."
-                    + lines.stream()
-                            .skip(Math.max(0, lines.size() - SHOWN_LINES))
-                            .map("\n  "::concat)
-                            .collect(Collectors.joining()));
-        }
+        List<String> lines = UserShell.lastLines(output, SHOWN_BYTES);
+        return new FailedException("The render command of " + template + " " + problem + "."
+                + lines.stream()
+                        .skip(Math.max(0, lines.size() - SHOWN_LINES))
+                        .map("\n  "::concat)
+                        .collect(Collectors.joining()));
     }
 }

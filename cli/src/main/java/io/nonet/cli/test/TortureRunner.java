@@ -17,6 +17,7 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.command.UserShell;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.test.TortureOutcome.Failure;
@@ -259,7 +260,7 @@ final class TortureRunner implements AutoCloseable {
     private void stopCheck() {
         Process process = runningCheck;
         if (process != null) {
-            UserCheck.stop(process);
+            UserShell.stop(process);
         }
     }
 

@@ -1,9 +1,8 @@
 package io.nonet.cli.test;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.UserShell;
 import io.nonet.cli.use.AgentBinaries;
 import io.nonet.cli.use.TargetAgents;
 import io.nonet.cluster.Cluster;
@@ -13,7 +12,6 @@ import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.JobCheck.Moment;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,14 +76,6 @@ public final class UserCheck implements JobCheck {
         }
     }
 
-    /** Ends a check and its child processes. */
-    static void stop(Process process) {
-        // The shell first, which would otherwise go on with its next command.
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroy();
-        children.forEach(ProcessHandle::destroy);
-    }
-
     @Override
     public void check(Moment moment) throws InterruptedException {
         ProcessBuilder shell = on(moment.cluster());
@@ -116,23 +106,17 @@ public final class UserCheck implements JobCheck {
                 throw new AssertionError("exit code " + code + (said.isEmpty() ? "" : ": " + said));
             }
         } catch (InterruptedException e) {
-            stop(process);
+            UserShell.stop(process);
             throw e;
         }
     }
 
-    /** The last whole lines of a file, as one. Part of a line could be part of a secret, which the run would not recognize. */
+    /** The last whole lines of a file, as one. */
     private static String end(Path file) throws IOException {
-        try (InputStream text = Files.newInputStream(file)) {
-            long skipped = Math.max(0, Files.size(file) - LONGEST_OUTPUT);
-            text.skipNBytes(skipped);
-            return new String(text.readNBytes(LONGEST_OUTPUT), UTF_8)
-                    .lines()
-                    .skip(skipped > 0 ? 1 : 0)
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .collect(Collectors.joining(" / "));
-        }
+        return UserShell.lastLines(file, LONGEST_OUTPUT).stream()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining(" / "));
     }
 
     private static Map<String, String> variables(Moment moment) {
