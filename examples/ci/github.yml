@@ -16,7 +16,7 @@ permissions:
 
 jobs:
   try:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
