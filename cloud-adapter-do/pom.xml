@@ -99,6 +99,9 @@
                                 <property name="machine" value="${project.build.outputDirectory}/io/nonet/digitalocean/setup" />
                                 <mkdir dir="${machine}" />
                                 <copy file="${project.basedir}/../images/versions.env" todir="${machine}" />
+                                <copy todir="${machine}">
+                                    <fileset dir="${project.basedir}/../images/publishers" />
+                                </copy>
                                 <tar destfile="${machine}/rootfs.tar" longfile="posix">
                                     <tarfileset dir="${project.basedir}/../images/rootfs" filemode="755" dirmode="755" username="root" group="root" uid="0" gid="0">
                                         <exclude name="**/config" />

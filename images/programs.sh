@@ -3,7 +3,7 @@
 #
 # shellcheck disable=SC2154 # images/build sets these variables: architecture (of the Docker engine), official (whether to download
 # releases), cache and work (folders), files (the folder for an image's files), ready and expected (to count programs),
-# unpacker (an image with Perl, for a computer without unzip).
+# unpacker (an image with sqv and Perl, since a computer may have neither gpg nor unzip).
 
 hashicorp_url=${NONET_HASHICORP_URL:-https://releases.hashicorp.com}
 toxiproxy_url=${NONET_TOXIPROXY_URL:-https://github.com/Shopify/toxiproxy/releases/download}
@@ -54,8 +54,11 @@ program() {
 }
 
 hashicorp() { # NAME VERSION
-    local archive="$1_$2_linux_$architecture.zip"
-    download "$hashicorp_url/$1/$2" "$archive" "$1_$2_SHA256SUMS" || return 1
+    local folder=$hashicorp_url/$1/$2 archive="$1_$2_linux_$architecture.zip" sums=$1_$2_SHA256SUMS
+    get "$folder/$sums" || return 1
+    require_signature "$folder" "$sums"
+    get "$folder/$archive" || return 1
+    require_checksum "$folder/$archive" "$work/$sums" "$archive"
     if command -v unzip >/dev/null; then
         unzip -qo "$work/$archive" "$1" -d "$work"
     else
@@ -64,24 +67,53 @@ hashicorp() { # NAME VERSION
     fi || { refusal="$archive cannot be unpacked" && say "$refusal" && return 1; }
 }
 toxiproxy_release() { # NAME VERSION
-    local binary=$1-linux-$architecture
-    download "$toxiproxy_url/v$2" "$binary" checksums.txt && mv "$work/$binary" "$work/$1"
+    local binary=v$2/$1-linux-$architecture sums=publishers/toxiproxy.sha256
+    grep -q " $binary\$" $sums || { refusal="images/$sums has no checksum of $binary" && say "$refusal" && return 1; }
+    get "$toxiproxy_url/$binary" || return 1
+    require_checksum "$toxiproxy_url/$binary" $sums "$binary"
+    mv "$work/${binary##*/}" "$work/$1"
 }
+# Fabio signs its lists, too. But its build of 1.6.3 does not say with which key, and an earlier release was signed with an
+# unpublished one (Fabio's issue 608). Require the signature only after seeing that it is valid.
 fabio_release() { # NAME VERSION
     local binary=$1-$2-linux_$architecture
     download "$fabio_url/v$2" "$binary" "$1-$2.sha256" && mv "$work/$binary" "$work/$1"
 }
 
 # download FOLDER FILE SUMS: downloads FILE from a publisher's site. Exits if its checksum differs from the one in the list
-# SUMS.
+# SUMS on the same site.
 download() {
-    local expected_sum actual_sum
     get "$1/$3" && get "$1/$2" || return 1
-    expected_sum=$(awk -v file="$2" '$2 == file || $2 == "*" file { print $1 }' "$work/$3")
-    actual_sum=$(short_sum 64 <"$work/$2")
+    require_checksum "$1/$2" "$work/$3" "$2"
+}
+
+other_source="choose another mirror, or build from source where there is a recipe: NONET_OFFICIAL=no"
+
+# require_checksum URL SUMS NAME: exits unless the download from URL has the checksum that the file SUMS lists for NAME.
+require_checksum() {
+    local expected_sum actual_sum
+    expected_sum=$(awk -v file="$3" '$2 == file || $2 == "*" file { print $1 }' "$2")
+    actual_sum=$(short_sum 64 <"$work/${1##*/}")
     [ "$expected_sum" = "$actual_sum" ] \
-        || missing "$(shown "$1/$2") has the checksum $actual_sum; $3 says '$expected_sum'" \
-            "try again; if it stays so, choose another mirror, or build from source where there is a recipe: NONET_OFFICIAL=no"
+        || missing "$(shown "$1") has the checksum $actual_sum; ${2##*/} says '$expected_sum'" "try again; if it stays so, $other_source"
+}
+
+# require_signature FOLDER SUMS: exits unless HashiCorp has signed the downloaded list SUMS. Every Debian has sqv, for apt.
+require_signature() {
+    local list said status=0
+    list=$(shown "$1/$2")
+    get "$1/$2.sig" || missing "$list has no signature: $refusal" "try again; a mirror must have HashiCorp's file $2.sig, too"
+    cp publishers/hashicorp.asc "$work/"
+    # shellcheck disable=SC2016 # the container's shell sets $1
+    said=$(tar -cf - -C "$work" hashicorp.asc "$2" "$2.sig" | docker run --rm --interactive --network none --entrypoint sh "$unpacker" \
+        -c 'cd /tmp && tar -xof - || exit 2; sqv --keyring hashicorp.asc --signature-file "$1.sig" "$1"' sh "$2" 2>&1) || status=$?
+    said=$(printf %s "$said" | tr -s '\n ' ' ')
+    case $status in
+        0) ;;
+        1) missing "$list is not signed with HashiCorp's key: $said" \
+            "if HashiCorp has changed or renewed its key, update Nonet. Otherwise do not trust this site: $other_source" ;;
+        *) missing "the signature of $list cannot be checked in a container of $unpacker: $said" "try again; nonet doctor checks Docker" ;;
+    esac
 }
 
 # shown URL: prints an address without its user and password.

@@ -1,13 +1,16 @@
 package io.nonet.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +31,12 @@ class ImageBuildScriptTest {
                 "version --format") echo linux/riscv64 ;;
                 "image inspect") exit 1 ;;
                 "buildx version") exit 1 ;;
-                "run --rm") exec bash ;;
+                "run --rm")
+                    case "$*" in *sqv*) ;; *) exec bash ;; esac
+                    while [ "$1" != -c ]; do shift; done
+                    mkdir -p "$HOME/container"
+                    exec bash -c "${2/\\/tmp/$HOME/container}" "${@:3}"
+                    ;;
                 "build --force-rm")
                     for folder in "$@"; do :; done
                     (cd "$folder" && find . -path './binaries/*' -type f -o -path './opt/*' -type f | sort >>"$CALLS")
@@ -49,6 +57,13 @@ class ImageBuildScriptTest {
             esac
             """;
 
+    /** Takes every signature but "forged". {@code hosts/newcomer} runs the real program. */
+    private static final String SQV = """
+            grep -q 'BEGIN PGP PUBLIC KEY' "$2" && [ -s "$4" ] && [ -s "$5" ] || exit 2
+            ! grep -q forged "$4" || { echo 'Message has been manipulated' >&2; exit 1; }
+            """;
+
+    private static final String SIGNATURE = "/nomad/1.98.7/nomad_1.98.7_SHA256SUMS.sig";
     private static final String ARCHIVE = "/nomad/1.98.7/nomad_1.98.7_linux_riscv64.zip";
 
     @TempDir
@@ -65,17 +80,22 @@ class ImageBuildScriptTest {
                 scripts.copy(Path.of("..").relativize(file).toString());
             }
         }
-        for (String program : List.of("curl", "unzip", "shasum")) {
+        for (String program : List.of("curl", "unzip", "shasum", "tar")) {
             scripts.real(program);
         }
         scripts.standIn("docker", DOCKER);
+        scripts.standIn("sqv", SQV);
         site = new ReleaseSite();
         site.publishArchive("consul", "1.14.3", "linux_riscv64");
         site.publishArchive("nomad", "1.6.3", "linux_riscv64");
         site.publishArchive("consul-template", "0.30.0", "linux_riscv64");
         site.publishArchive("nomad", "1.98.7", "linux_riscv64");
-        site.publish("/v2.12.0/", "toxiproxy-server-linux-riscv64", "checksums.txt", new byte[] {1});
-        site.publish("/v2.12.0/", "toxiproxy-cli-linux-riscv64", "checksums.txt", new byte[] {2});
+        StringBuilder pinned = new StringBuilder();
+        for (String file : List.of("v2.12.0/toxiproxy-server-linux-riscv64", "v2.12.0/toxiproxy-cli-linux-riscv64")) {
+            site.replace("/" + file, file.getBytes(UTF_8));
+            pinned.append(ReleaseSite.sha256(file.getBytes(UTF_8)) + "  " + file + "\n");
+        }
+        scripts.script("images/publishers/toxiproxy.sha256", pinned.toString());
         site.publish("/v1.6.3/", "fabio-1.6.3-linux_riscv64", "fabio-1.6.3.sha256", new byte[] {3});
     }
 
@@ -117,6 +137,53 @@ class ImageBuildScriptTest {
     }
 
     @Test
+    void trustsOnlyItsOwnChecksumsOfToxiproxy() throws Exception {
+        site.publish("/v2.12.0/", "toxiproxy-cli-linux-riscv64", "checksums.txt", new byte[] {4});
+        assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("toxiproxy-cli-linux-riscv64 has the checksum ", "toxiproxy.sha256 says");
+    }
+
+    @Test
+    void hasTheChecksumsOfItsVersionOfToxiproxy() throws Exception {
+        Properties versions = new Properties();
+        versions.load(new StringReader(Files.readString(Path.of("../images/versions.env"))));
+        String release = "  v" + versions.getProperty("TOXIPROXY_VERSION") + "/toxiproxy-";
+        assertThat(Files.readString(Path.of("../images/publishers/toxiproxy.sha256")))
+                .contains(
+                        release + "server-linux-amd64",
+                        release + "server-linux-arm64",
+                        release + "cli-linux-amd64",
+                        release + "cli-linux-arm64");
+    }
+
+    @Test
+    void refusesAWrongSignature() throws Exception {
+        site.replace(SIGNATURE, "forged".getBytes(UTF_8));
+        assertThat(whyNomadIsMissing())
+                .contains("nomad_1.98.7_SHA256SUMS is not signed with HashiCorp's key: Message has been manipulated")
+                .doesNotContain("SECRET");
+        assertThat(site.requests()).doesNotContain(ARCHIVE);
+    }
+
+    @Test
+    void doesNotBuildFromSourceIfASignatureIsMissing() throws Exception {
+        site.remove("/nomad/1.6.3/nomad_1.6.3_SHA256SUMS.sig");
+        scripts.standIn("go", GO);
+        scripts.standIn("gcc", "");
+        assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said())
+                .contains("nomad_1.6.3_SHA256SUMS has no signature", "a mirror must have")
+                .doesNotContain("SECRET");
+    }
+
+    @Test
+    void refusesASignatureThatCannotBeChecked() throws Exception {
+        scripts.standIn("sqv", "exit 127\n");
+        assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).contains("consul_1.14.3_SHA256SUMS cannot be checked in a container");
+    }
+
+    @Test
     void needsGoOnlyIfAProgramCannotBeDownloaded() throws Exception {
         site.remove("/nomad/1.6.3/nomad_1.6.3_SHA256SUMS");
         assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
@@ -129,7 +196,7 @@ class ImageBuildScriptTest {
 
     @Test
     void namesTheMirrorsIfNeitherAReleaseNorItsSourceCanBeDownloaded() throws Exception {
-        site.remove("/v2.12.0/checksums.txt");
+        site.remove("/v2.12.0/toxiproxy-server-linux-riscv64");
         scripts.standIn("go", "[ \"$1\" != build ] || { echo 'reading v2.12.0.zip: 403 Forbidden' >&2; exit 1; }\n");
         assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said())

@@ -2,6 +2,7 @@ package io.nonet.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.nonet.digitalocean.fake.FakePublisher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,9 @@ import java.util.zip.ZipOutputStream;
 
 /** A local server that publishes fake programs with their checksums, as HashiCorp's release site does. */
 public final class ReleaseSite implements AutoCloseable {
+    /** Signs the lists of HashiCorp's releases. */
+    public static final FakePublisher PUBLISHER = new FakePublisher();
+
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
     private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
     private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
@@ -62,6 +66,8 @@ public final class ReleaseSite implements AutoCloseable {
         String release = name + "_" + version;
         String folder = "/" + name + "/" + version + "/";
         publish(folder, release + "_" + platform + ".zip", release + "_SHA256SUMS", archive.toByteArray());
+        String sums = folder + release + "_SHA256SUMS";
+        replace(sums + ".sig", PUBLISHER.sign(files.get(sums)));
     }
 
     /** Publishes a file, and adds its checksum to a list in the same folder. */
@@ -134,7 +140,7 @@ public final class ReleaseSite implements AutoCloseable {
         }
     }
 
-    private static String sha256(byte[] content) {
+    static String sha256(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
         } catch (NoSuchAlgorithmException e) {

@@ -11,6 +11,7 @@ import io.nonet.digitalocean.api.Pauses;
 import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import io.nonet.digitalocean.fake.FakePublisher;
 import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
@@ -49,6 +50,9 @@ class DownloadedProgramsIT {
             .nomadClients(0)
             .build();
 
+    private static final byte[] TOXIPROXY = "#!/bin/sh\necho I am toxiproxy\n".getBytes(UTF_8);
+
+    private final FakePublisher publisher = new FakePublisher();
     private final Clock clock = Clock.systemUTC();
     private final Map<String, byte[]> releases = new HashMap<>();
 
@@ -56,7 +60,7 @@ class DownloadedProgramsIT {
     private Path folder;
 
     @Test
-    void installsOnlyProgramsWithTheRightChecksum() throws Exception {
+    void installsOnlyProgramsWithTheRightSignatureAndChecksum() throws Exception {
         publish();
         try (ContainerDroplets hardware = ContainerDroplets.start(
                         "download-" + ProcessHandle.current().pid(), clock);
@@ -90,7 +94,8 @@ class DownloadedProgramsIT {
     }
 
     private void downloads(SshMachine machine, URI mirror) {
-        DownloadedPrograms programs = new DownloadedPrograms(mirror, mirror);
+        DownloadedPrograms programs = new DownloadedPrograms(
+                mirror, mirror, publisher.key(), hash(TOXIPROXY) + "  v2.12.0/toxiproxy-server-linux-amd64\n");
         programs.install(machine, SMALL);
         assertThat(machine.exec(LIMIT, List.of("/opt/consul/1.14.3/consul")).stdout())
                 .isEqualTo("I am consul\n");
@@ -112,6 +117,11 @@ class DownloadedProgramsIT {
         assertThatThrownBy(() -> programs.install(machine, SMALL))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining(archive + " cannot be downloaded");
+
+        releases.put("/consul/1.14.3/consul_1.14.3_SHA256SUMS", new byte[] {1});
+        assertThatThrownBy(() -> programs.install(machine, SMALL))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("consul_1.14.3_SHA256SUMS is not signed with HashiCorp's key");
     }
 
     private static void survivesAPowerCut(SshMachine machine) {
@@ -125,15 +135,15 @@ class DownloadedProgramsIT {
     private void publish() {
         byte[] consul = zip("consul", "echo I am consul");
         byte[] nomad = zip("nomad", "echo I am nomad");
-        byte[] toxiproxy = "#!/bin/sh\necho I am toxiproxy\n".getBytes(UTF_8);
         put("/consul/1.14.3/", "consul_1.14.3_linux_amd64.zip", consul, "consul_1.14.3_SHA256SUMS");
         put("/nomad/1.6.3/", "nomad_1.6.3_linux_amd64.zip", nomad, "nomad_1.6.3_SHA256SUMS");
-        put("/v2.12.0/", "toxiproxy-server-linux-amd64", toxiproxy, "checksums.txt");
+        releases.put("/v2.12.0/toxiproxy-server-linux-amd64", TOXIPROXY);
     }
 
     private void put(String path, String file, byte[] content, String sums) {
         releases.put(path + file, content);
         releases.put(path + sums, (hash(content) + "  " + file + "\n").getBytes(UTF_8));
+        releases.put(path + sums + ".sig", publisher.sign(releases.get(path + sums)));
     }
 
     private static byte[] zip(String name, String script) {

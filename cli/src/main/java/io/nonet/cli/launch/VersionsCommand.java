@@ -9,7 +9,6 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.use.HashicorpReleases;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Release;
 import io.nonet.topology.VersionNumber;
@@ -86,8 +85,7 @@ public final class VersionsCommand extends CliCommand {
 
     /** All releases on the release site. If it does not answer, prints a message and returns none. */
     private List<Release> released() {
-        HashicorpReleases site = new HashicorpReleases(
-                DownloadedPrograms.from(context.environment()).hashicorp());
+        HashicorpReleases site = HashicorpReleases.from(context.environment());
         try {
             return Stream.of(Agent.values())
                     .flatMap(agent -> site.versions(agent.label()).stream().map(version -> Release.of(agent, version)))

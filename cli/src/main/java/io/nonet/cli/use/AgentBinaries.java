@@ -5,7 +5,6 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.UnfinishedFile;
-import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.FileErrors;
@@ -78,8 +77,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
                 cache(context),
                 HashicorpReleases.platform(System.getProperty("os.name", ""), System.getProperty("os.arch", "")),
                 new ImagePrograms(context.engine().get()),
-                new HashicorpReleases(
-                        DownloadedPrograms.from(context.environment()).hashicorp()));
+                HashicorpReleases.from(context.environment()));
         boolean onDocker = !context.isOnDigitalOcean(cluster.name());
         try {
             Path folder = binaries.working(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.client.Download;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.UnfinishedFile;
+import io.nonet.digitalocean.setup.DownloadedPrograms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SignatureException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -29,10 +31,17 @@ import java.util.zip.ZipFile;
  * HashiCorp's release site, or a mirror of it.
  *
  * @param site the address, without a slash at the end
+ * @param key the OpenPGP key that signs the lists of checksums, in ASCII armor
  */
-public record HashicorpReleases(URI site) {
+public record HashicorpReleases(URI site, String key) {
     /** A version, but not one of the Enterprise edition, such as 1.14.3+ent. */
     private static final Pattern RELEASE = Pattern.compile("\\d{1,5}\\.\\d{1,5}\\.\\d{1,5}(-[0-9A-Za-z.-]+)?");
+
+    /** The official site, or the mirror in an environment variable. */
+    public static HashicorpReleases from(Map<String, String> environment) {
+        DownloadedPrograms sites = DownloadedPrograms.from(environment);
+        return new HashicorpReleases(sites.hashicorp(), sites.hashicorpKey());
+    }
 
     /** HashiCorp's name for a platform, such as {@code darwin_arm64}, from Java's {@code os.name} and {@code os.arch}. */
     static String platform(String system, String architecture) {
@@ -42,10 +51,10 @@ public record HashicorpReleases(URI site) {
     }
 
     /**
-     * Downloads a program, and compares the archive with the published checksum. The target is either complete or missing.
+     * Downloads a program, and compares the archive with the signed checksum. The target is either complete or missing.
      *
-     * @throws EnvironmentUnusableException if the site does not answer or has no such release, if the checksum is wrong, or if the file
-     *     cannot be written
+     * @throws EnvironmentUnusableException if the site does not answer or has no such release, if the signature or the checksum is
+     *     wrong, or if the file cannot be written
      */
     void download(String program, String version, String platform, Path target) {
         String release = program + "_" + version;
@@ -104,14 +113,28 @@ public record HashicorpReleases(URI site) {
         }
     }
 
-    private static String checksum(URI list, String archive) throws IOException {
-        try (InputStream content = Download.open(list)) {
-            return new String(content.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.endsWith(" " + archive))
-                    .map(line -> line.substring(0, line.indexOf(' ')))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(Download.shown(list) + " has no checksum for " + archive));
+    private static byte[] read(URI file) throws IOException {
+        try (InputStream content = Download.open(file)) {
+            return content.readAllBytes();
         }
+    }
+
+    private String checksum(URI list, String archive) throws IOException {
+        byte[] sums = read(list);
+        try {
+            new PgpKey(key).verify(sums, read(URI.create(list + ".sig")));
+        } catch (SignatureException e) {
+            throw new EnvironmentUnusableException(
+                    Download.shown(list) + " is not signed with HashiCorp's key: " + e.getMessage() + ".",
+                    "If HashiCorp has changed its key, update Nonet. Otherwise do not trust this site: set"
+                            + " NONET_HASHICORP_URL to another mirror.",
+                    e);
+        }
+        return new String(sums, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.endsWith(" " + archive))
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .findFirst()
+                .orElseThrow(() -> new IOException(Download.shown(list) + " has no checksum for " + archive));
     }
 }

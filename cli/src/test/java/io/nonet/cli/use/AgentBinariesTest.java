@@ -65,7 +65,7 @@ class AgentBinariesTest {
         assertThat(folder.resolve("nomad")).isExecutable().hasContent("nomad");
         assertThat(folder).isDirectoryNotContaining("glob:**/.part-*");
         assertThat(image.copied()).isEmpty();
-        assertThat(site.requests()).hasSize(4);
+        assertThat(site.requests()).hasSize(6);
     }
 
     @Test
@@ -83,6 +83,23 @@ class AgentBinariesTest {
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("consul_1.14.3_darwin_arm64.zip has the checksum 4bf5122f");
         assertThat(cache).isDirectoryNotContaining("glob:**/consul");
+    }
+
+    @Test
+    void refusesAChangedListOfChecksums() {
+        site.replace("/consul/1.14.3/consul_1.14.3_SHA256SUMS", new byte[] {1});
+        assertThatThrownBy(() -> binaries("Mac OS X", "aarch64").folder(Versions.DEFAULT))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("/consul/1.14.3/consul_1.14.3_SHA256SUMS is not signed with HashiCorp's key");
+        assertThat(site.requests()).noneMatch(path -> path.endsWith(".zip"));
+    }
+
+    @Test
+    void refusesAListWithoutASignature() {
+        site.remove("/consul/1.14.3/consul_1.14.3_SHA256SUMS.sig");
+        assertThatThrownBy(() -> binaries("Mac OS X", "aarch64").folder(Versions.DEFAULT))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining("consul_1.14.3_SHA256SUMS.sig answered 404");
     }
 
     @Test
@@ -150,7 +167,10 @@ class AgentBinariesTest {
 
     private AgentBinaries binaries(String system, String architecture) {
         return new AgentBinaries(
-                cache, HashicorpReleases.platform(system, architecture), image, new HashicorpReleases(site.address()));
+                cache,
+                HashicorpReleases.platform(system, architecture),
+                image,
+                new HashicorpReleases(site.address(), ReleaseSite.PUBLISHER.key()));
     }
 
     private record TestingImage(List<String> copied) implements AgentBinaries.Images {

@@ -1,10 +1,13 @@
 package io.nonet.digitalocean.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.ssh.SshMachine;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -14,12 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets each machine download the official releases, and check them against the publisher's checksums.
+ * Lets each machine download the official releases, and check them against the publishers' signatures and checksums.
  *
  * @param hashicorp the address of HashiCorp's releases, without a slash at the end
  * @param toxiproxy the address of Toxiproxy's releases, without a slash at the end
+ * @param hashicorpKey the OpenPGP key that signs HashiCorp's lists of checksums, in ASCII armor
+ * @param toxiproxySums the checksums of Toxiproxy's releases, which are not signed
  */
-public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Programs {
+public record DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpKey, String toxiproxySums)
+        implements Programs {
     private static final URI HASHICORP = URI.create("https://releases.hashicorp.com");
     private static final URI TOXIPROXY = URI.create("https://github.com/Shopify/toxiproxy/releases/download");
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -28,7 +34,9 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Progra
     public static DownloadedPrograms from(Map<String, String> environment) {
         return new DownloadedPrograms(
                 mirror(environment, "NONET_HASHICORP_URL", HASHICORP),
-                mirror(environment, "NONET_TOXIPROXY_URL", TOXIPROXY));
+                mirror(environment, "NONET_TOXIPROXY_URL", TOXIPROXY),
+                MachineSetUp.text("hashicorp.asc"),
+                MachineSetUp.text("toxiproxy.sha256"));
     }
 
     private static URI mirror(Map<String, String> environment, String variable, URI official) {
@@ -56,8 +64,20 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy) implements Progra
         String nomad = machine.node().role().runsNomad() ? versions.nomad() : "";
         String vault = topology.vaultNode().equals(Optional.of(machine.node())) ? topology.vaultVersion() : "";
         List<String> arguments = List.of(
-                versions.consul(), nomad, toxiproxyVersion(), hashicorp.toString(), toxiproxy.toString(), vault);
-        MachineSetUp.step(machine, "download the agents", LIMIT, MachineSetUp.text("download.sh"), arguments);
+                versions.consul(),
+                nomad,
+                toxiproxyVersion(),
+                hashicorp.toString(),
+                toxiproxy.toString(),
+                vault,
+                toxiproxySums);
+        MachineSetUp.step(
+                machine,
+                "download the agents",
+                LIMIT,
+                MachineSetUp.text("download.sh"),
+                arguments,
+                new ByteArrayInputStream(hashicorpKey.getBytes(UTF_8)));
     }
 
     /** The version in the machine image. */

@@ -1,12 +1,13 @@
-# Downloads the programs and checks them against their publishers' checksums.
+# Downloads the programs and checks them against their publishers' signatures and checksums.
 #
 # $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
-# $6 Vault's version or empty
+# $6 Vault's version or empty, $7 the checksums of Toxiproxy's releases. Standard input has HashiCorp's public key.
 # shellcheck shell=sh
 set -e
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
+cat >hashicorp.asc
 get() { curl -fsSL --retry 3 --connect-timeout 10 --max-time 240 -o "$2" "$1" || { echo "$1 cannot be downloaded" | sed 's|//[^/]*@|//|' >&2; exit 1; }; }
 check() {
     awk -v file="$1" '$2 == file || $2 == "*" file' "$2" >wanted
@@ -16,6 +17,13 @@ check() {
 machine=$(dpkg --print-architecture)
 hashicorp() {
     get "$3/$1/$2/$1_$2_SHA256SUMS" "$1.sums"
+    get "$3/$1/$2/$1_$2_SHA256SUMS.sig" "$1.sig"
+    # Every Debian has sqv, for apt.
+    said=$(sqv --keyring hashicorp.asc --signature-file "$1.sig" "$1.sums" 2>&1) || {
+        echo "$3/$1/$2/$1_$2_SHA256SUMS is not signed with HashiCorp's key: $(printf %s "$said" | tr -s '\n ' ' ')" | sed 's|//[^/]*@|//|' >&2
+        echo "If HashiCorp has changed or renewed its key, update Nonet. Otherwise do not trust this site: use --binaries upload." >&2
+        exit 1
+    }
     get "$3/$1/$2/$1_$2_linux_$machine.zip" "$1_$2_linux_$machine.zip"
     check "$1_$2_linux_$machine.zip" "$1.sums"
     perl -MIO::Uncompress::Unzip=:all -e 'unzip($ARGV[0] => $ARGV[1], Name => $ARGV[2], BinModeOut => 1) or die "$UnzipError\n"' \
@@ -28,7 +36,7 @@ if [ -n "${6:-}" ]; then
     hashicorp vault "$6" "$4"
     ln -sf "$6/vault" /opt/vault/vault
 fi
-get "$5/v$3/checksums.txt" toxiproxy.sums
+echo "$7" | sed -n "s|  v$3/|  |p" >toxiproxy.sha256
 get "$5/v$3/toxiproxy-server-linux-$machine" "toxiproxy-server-linux-$machine"
-check "toxiproxy-server-linux-$machine" toxiproxy.sums
+check "toxiproxy-server-linux-$machine" toxiproxy.sha256
 install -m 755 "toxiproxy-server-linux-$machine" /usr/local/bin/toxiproxy-server
