@@ -8,12 +8,14 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.traffic.Edge;
@@ -126,6 +128,8 @@ final class ClusterTrial {
                 ending = agenda.has(place::takes) || options.onlyStarts()
                         ? load.run(jobs, probes, rounds -> rounds.run(agenda))
                         : Optional.empty();
+                ending.filter(end -> end.verdict() == Verdict.FAILED)
+                        .ifPresent(end -> new AppArmorProfiles(cluster).requireNoneToBlame(jobs, end.reason()));
             } catch (RuntimeException | AssertionError e) {
                 ending = Optional.of(mishaps.notTheJobsFault(e));
             } finally {

@@ -4,6 +4,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -30,6 +31,7 @@ record ReleaseTrial(Cluster cluster, Agenda agenda, JobsUnderLoad load) {
                     "The old version does not work, which says nothing about the new one. " + Story.reason(e));
         }
         failedStart.ifPresent(ending -> {
+            new AppArmorProfiles(cluster).requireNoneToBlame(jobs, ending.reason());
             JobFileException refusal = OldVersions.unusable(ending.reason());
             throw load.hadTrouble() ? new InconclusiveException(Story.reason(refusal)) : refusal;
         });
