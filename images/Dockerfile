@@ -6,9 +6,9 @@ RUN useradd --system --no-create-home --shell /usr/sbin/nologin toxiproxy \
     # Nomad looks in /opt/cni/bin for the CNI plugins, which create bridge networks.
     && mkdir -p /opt/cni && ln -s /usr/lib/cni /opt/cni/bin \
     && mkdir -p /etc/nonet/tls /etc/nonet/link /etc/consul.d /etc/nomad.d /var/lib/consul /var/lib/nomad /var/log/nonet \
-    # The host's AppArmor profiles attach by path to unconfined processes (moby 38420), and AppArmor 5 has one for /usr/bin/curl that
-    # forbids Docker's socket and the node's certificates. This copy comes first on PATH; a symbolic link would be resolved.
-    && cp /usr/bin/curl /usr/local/bin/curl \
+    # The host's AppArmor profiles attach by path to unconfined processes (moby 38420). AppArmor has one for curl that forbids Docker's
+    # socket, and one for dnsmasq that forbids the node's files. These copies come first on PATH; a symbolic link would be resolved.
+    && cp /usr/bin/curl /usr/local/bin/ && cp /usr/sbin/dnsmasq /usr/local/sbin/ \
     # Remove setuid and setgid bits. With userns-remap the image's files do not belong to root, so mount would run with the
     # rights of another user, and fail.
     && find / -xdev -perm /6000 -type f -exec chmod ug-s {} +

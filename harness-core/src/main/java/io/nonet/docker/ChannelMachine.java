@@ -2,22 +2,19 @@ package io.nonet.docker;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.model.Frame;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.docker.internal.CommandChannel;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,31 +26,6 @@ import java.util.concurrent.TimeoutException;
 /** A container that gets its commands and files through a {@link CommandChannel}. */
 record ChannelMachine(Machine plain, CommandChannel channel) implements Machine {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** Connects to a container whose first process is the channel's server. */
-    static ChannelMachine attach(DockerMachine plain) throws IOException {
-        Pipe pipe = Pipe.open();
-        CommandChannel channel = new CommandChannel(Channels.newOutputStream(pipe.sink()));
-        plain.docker()
-                .attachContainerCmd(plain.id())
-                .withStdIn(Channels.newInputStream(pipe.source()))
-                .withStdOut(true)
-                .withFollowStream(true)
-                .exec(new ResultCallback.Adapter<Frame>() {
-                    @Override
-                    public void onNext(Frame frame) {
-                        channel.receive(frame.getPayload());
-                    }
-
-                    @Override
-                    public void close() throws IOException {
-                        try (channel) {
-                            super.close();
-                        }
-                    }
-                });
-        return new ChannelMachine(plain, channel);
-    }
 
     @Override
     public ExecResult exec(Duration limit, List<String> command) {

@@ -2,9 +2,7 @@ package io.nonet.docker;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
-import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.HostConfig;
@@ -15,6 +13,9 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.TopologyText;
+import io.nonet.docker.internal.Removal;
+import io.nonet.docker.internal.StoreVolume;
+import io.nonet.docker.internal.TemporaryContainer;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -177,10 +178,10 @@ record ClusterResources(
         String name = MachineContainer.name(cluster, node);
         containers.stream()
                 .filter(container -> node.equals(container.getLabels().get(Labels.NODE)))
-                .forEach(container -> removeContainer(docker, container.getId()));
+                .forEach(container -> Removal.ofContainer(docker, container.getId()));
         volumes.stream()
                 .filter(volume -> volume.getName().equals(name + MachineContainer.ENGINE_VOLUME))
-                .forEach(volume -> removeIfPresent(
+                .forEach(volume -> Removal.ifPresent(
                         () -> docker.removeVolumeCmd(volume.getName()).exec()));
     }
 
@@ -203,13 +204,17 @@ record ClusterResources(
     int removeAll(DockerClient docker) {
         boolean hostCgroups = mayHaveHostCgroups();
         Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
-        Parallel.forEach(PARALLEL, containers, container -> removeContainer(docker, container.getId()));
+        boolean hasEmptyStore = StoreVolume.isEmptyIn(docker, containers);
+        Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId()));
+        if (hasEmptyStore) {
+            StoreVolume.remove(docker);
+        }
         image.ifPresent(id -> removeHostCgroups(docker, id));
         volumes.forEach(volume ->
-                removeIfPresent(() -> docker.removeVolumeCmd(volume.getName()).exec()));
+                Removal.ifPresent(() -> docker.removeVolumeCmd(volume.getName()).exec()));
         // The network goes last: if this is interrupted, the next removal needs its topology label to find the cgroups.
         networks.forEach(network ->
-                removeIfPresent(() -> docker.removeNetworkCmd(network.getId()).exec()));
+                Removal.ifPresent(() -> docker.removeNetworkCmd(network.getId()).exec()));
         if (hostCgroups && image.isEmpty()) {
             throw cgroupsLeft("may be left, but there is no image to check this with; look in");
         }
@@ -240,38 +245,5 @@ record ClusterResources(
         return new EnvironmentUnusableException(
                 "Cgroups of cluster " + cluster + " " + how + " /sys/fs/cgroup/*/nonet/" + cluster + ".",
                 "End the processes listed in their cgroup.procs, then remove the folders with rmdir, the innermost first.");
-    }
-
-    /** Kills and removes a container with its volumes; safe to repeat, and on an interrupted thread. */
-    static void removeContainer(DockerClient docker, String container) {
-        // Calls to the engine would be cancelled while the thread is marked as interrupted.
-        boolean interrupted = Thread.interrupted();
-        try {
-            removeIfPresent(() -> docker.removeContainerCmd(container)
-                    .withForce(true)
-                    .withRemoveVolumes(true)
-                    .exec());
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    /** Runs a removal. Ignores that the resource is gone, or is being removed by another call. */
-    private static void removeIfPresent(Runnable removal) {
-        try {
-            removal.run();
-        } catch (NotFoundException e) {
-            // It is already gone.
-        } catch (DockerException e) {
-            String answer = String.valueOf(e.getMessage()).strip();
-            if (!(e instanceof ConflictException) || !answer.contains("already in progress")) {
-                throw new EnvironmentUnusableException(
-                        "The engine cannot remove a resource: " + answer,
-                        "Check what still uses it (docker ps -a, docker network inspect), then run nonet down again.",
-                        e);
-            }
-        }
     }
 }

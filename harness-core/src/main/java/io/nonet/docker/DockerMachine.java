@@ -18,6 +18,7 @@ import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.docker.internal.InContainer;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -43,7 +44,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  */
 record DockerMachine(
         DockerClient docker, String id, NodeSpec node, String address, AtomicReference<Map<Integer, Integer>> ports)
-        implements Machine {
+        implements Machine, InContainer {
     /** No program listens on this port. Used for ports that are not published, such as those of a stopped container. */
     private static final int CLOSED_PORT = 1;
 

@@ -2,6 +2,8 @@ package io.nonet.docker;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.MachineException;
+import io.nonet.docker.internal.ExportException;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.docker.internal.ImageTransfer;
@@ -64,6 +66,9 @@ public final class LocalImage {
             if (!transfer.nameCopy(machine)) {
                 transfer.copyTo(List.of(machine), words -> {});
             }
+        } catch (ExportException e) {
+            throw new MachineException(
+                    machine.node().name(), "cannot get the image " + name + " from your engine: " + e.getMessage(), e);
         }
     }
 }

@@ -4,10 +4,11 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.LogConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
+import io.nonet.docker.internal.CommandChannel;
+import io.nonet.docker.internal.TemporaryContainer;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -37,22 +38,14 @@ public final class LoneMachine implements AutoCloseable {
                 // A quarter of the time of so short a command would go into collecting garbage.
                 + "export GOGC=800\n";
         TemporaryContainer container = TemporaryContainer.create(
-                docker, MachineImage.id(docker, versions), settings -> settings.withEntrypoint(
-                                "perl", "-e", CommandChannel.SERVER)
-                        // So it also ends if this process is killed.
-                        .withStdinOpen(true)
-                        .withStdInOnce(true)
-                        .withAttachStdin(true)
-                        .withHostConfig(HostConfig.newHostConfig()
-                                .withNetworkMode("none")
-                                .withAutoRemove(true)
-                                // Its output has the jobs, with their secrets.
-                                .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))
-                                .withCapAdd(Capability.SYS_PTRACE)));
+                docker,
+                MachineImage.id(docker, versions),
+                settings -> CommandChannel.serve(
+                        settings, HostConfig.newHostConfig().withCapAdd(Capability.SYS_PTRACE)));
         try {
-            docker.startContainerCmd(container.id()).exec();
-            Machine machine = ChannelMachine.attach(
-                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of())));
+            Machine machine = new ChannelMachine(
+                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of())),
+                    CommandChannel.open(docker, container.id()));
             machine.write(List.of(new MachineFile(NodeFiles.ENVIRONMENT, environment, NodeFiles.PUBLIC)));
             return new LoneMachine(container, machine);
         } catch (DockerException | MachineException | IOException e) {

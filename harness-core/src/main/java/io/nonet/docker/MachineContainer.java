@@ -18,6 +18,8 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Service;
+import io.nonet.docker.internal.StoreVolume;
+import io.nonet.docker.internal.Unconfined;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -29,6 +31,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +57,6 @@ record MachineContainer(
     static final String ENGINE_VOLUME = "-docker";
 
     private static final Set<String> NEWEST = Set.of("PERFMON", "BPF", "CHECKPOINT_RESTORE");
-
-    /** Of SELinux: its rules for containers forbid the packet filter, mounts and the engine inside. */
-    private static final List<String> SECURITY = List.of("seccomp=unconfined", "apparmor=unconfined", "label=disable");
 
     /** @param withheld the capabilities that the engine cannot grant */
     void create(List<String> withheld) {
@@ -92,7 +92,7 @@ record MachineContainer(
     /** The path of each of its volumes, by the volume's name. */
     private Map<String, String> volumes() {
         Map<String, String> volumes = new TreeMap<>();
-        if (Service.of(topology, node).contains(Service.DOCKERD)) {
+        if (hasEngine()) {
             // overlay2 does not stack on the container's own overlay file system.
             volumes.put(name() + ENGINE_VOLUME, "/var/lib/docker");
         }
@@ -136,20 +136,23 @@ record MachineContainer(
                     .map(Capability::valueOf)
                     .toArray(Capability[]::new));
         }
-        return host.withBinds(volumes().entrySet().stream()
-                .map(volume -> Bind.parse(volume.getKey() + ":" + volume.getValue()))
-                .toList());
+        List<Bind> binds = new ArrayList<>();
+        volumes().forEach((volume, path) -> binds.add(Bind.parse(volume + ":" + path)));
+        if (hasEngine()) {
+            binds.add(StoreVolume.readOnly());
+        }
+        return host.withBinds(binds);
+    }
+
+    private boolean hasEngine() {
+        return Service.of(topology, node).contains(Service.DOCKERD);
     }
 
     /** What the engine lets the machine of a node do; {@link Preflight} tries with the same. */
     static HostConfig rights(Topology topology, NodeSpec node) {
-        return HostConfig.newHostConfig()
-                .withCapAdd(Components.capabilities(topology, node).stream()
-                        .map(Capability::valueOf)
-                        .toArray(Capability[]::new))
-                .withSecurityOpts(SECURITY)
-                // An engine with userns-remap would give root on the machine no rights over its network and mounts.
-                .withUsernsMode("host");
+        return Unconfined.host(Components.capabilities(topology, node).stream()
+                .map(Capability::valueOf)
+                .toArray(Capability[]::new));
     }
 
     /**

@@ -10,6 +10,7 @@ import com.github.dockerjava.api.model.Image;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.UnfinishedFile;
+import io.nonet.docker.internal.TemporaryContainer;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;

@@ -11,6 +11,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Info;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.docker.internal.TemporaryContainer;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;

@@ -15,6 +15,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.docker.internal.Removal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -102,7 +103,7 @@ final class Ryuk {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> register(port(docker, name)), Socket::isConnected);
         } catch (DockerException | ConditionTimeoutException e) {
-            ClusterResources.removeContainer(docker, name);
+            Removal.ofContainer(docker, name);
             throw notStarted(String.valueOf(e.getMessage()).strip(), e);
         }
     }

@@ -17,6 +17,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Listening;
 import io.nonet.cluster.Machine;
+import io.nonet.docker.internal.Removal;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -157,7 +158,7 @@ public final class SideContainer implements AutoCloseable {
         try {
             var labels = docker.inspectContainerCmd(fullName).exec().getConfig().getLabels();
             if (labels != null && cluster.equals(labels.get(Labels.CLUSTER)) && !labels.containsKey(Labels.NODE)) {
-                ClusterResources.removeContainer(docker, fullName);
+                Removal.ofContainer(docker, fullName);
             }
         } catch (NotFoundException e) {
             // Nothing to remove.
@@ -248,7 +249,7 @@ public final class SideContainer implements AutoCloseable {
     /** Kills and removes the container. Safe to repeat, and on an interrupted thread. */
     @Override
     public void close() {
-        ClusterResources.removeContainer(docker, id);
+        Removal.ofContainer(docker, id);
     }
 
     private static EnvironmentUnusableException failed(String name, String why, @Nullable Throwable cause) {

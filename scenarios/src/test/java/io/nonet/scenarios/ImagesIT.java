@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
 import io.nonet.docker.LocalImage;
+import io.nonet.docker.internal.HostImages;
+import io.nonet.docker.internal.ImageStore;
+import io.nonet.docker.internal.StoreVolume;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
@@ -20,7 +25,9 @@ import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,6 +41,30 @@ class ImagesIT {
             docker exec "$1" sh -c 'cd "$(mktemp -d)" && cp -L --parents /usr/bin/echo $(ldd /usr/bin/echo | grep -o "/lib[^ ]*") . && tar c .' \
                 | docker import --change "CMD [\\"/usr/bin/echo\\", \\"$3\\"]" --change "LABEL nonet.test=$2" - "$2"
             """;
+
+    /** Makes an image with a deleted file, a replaced folder and one layer twice. Its top layer is in no other image. */
+    private static final String BUILD_LAYERS = """
+            set -e
+            folder=$(mktemp -d) && cd "$folder" && mkdir base
+            docker exec "$1" sh -c 'cd "$(mktemp -d)" && for program in sh cat ls rm mkdir; do
+                cp -L --parents /usr/bin/$program $(ldd /usr/bin/$program | grep -o "/lib[^ ]*") .; done && tar c .' | tar x -C base
+            echo same >same
+            cat >Dockerfile <<EOF
+            FROM scratch
+            LABEL nonet.test=$2
+            COPY base /
+            SHELL ["/usr/bin/sh", "-c"]
+            RUN mkdir -p /data/folder && echo kept >/data/kept && : >/data/gone && : >/data/folder/old
+            COPY same /
+            COPY same /
+            RUN rm -r /data/gone /data/folder && mkdir /data/folder && : >/data/folder/new && echo $2 >/data/own
+            CMD echo \\$(cd /data && ls . folder && cat kept /same)
+            EOF
+            docker build --quiet --force-rm --network none --tag "$2" .
+            rm -rf "$folder"
+            """;
+
+    private static final String LAYERED = ".: folder kept own folder: new kept same";
 
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()
@@ -61,6 +92,99 @@ class ImagesIT {
         build(cluster, "second");
         assertThat(clients.provide(ClusterImages.name(image))).isTrue();
         assertThat(printedBy(cluster)).isEqualTo("second");
+    }
+
+    @Test
+    void aClientRunsTheStoresLayersAndCannotChangeThem(Cluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machine("node-0");
+        buildLayers(cluster);
+        assertThat(ClusterImages.of(cluster).provide(ClusterImages.name(image))).isTrue();
+        String top = topLayer(client);
+
+        assertThat(top).startsWith("/var/lib/nonet-store/");
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+        run(client, "docker run --rm --network=none \"$0\" sh -c 'echo changed >/data/kept'");
+        assertThat(client.exec(LIMIT, List.of("touch", top + "/more")).succeeded())
+                .isFalse();
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+
+        run(client, "docker rmi \"$0\" \"$0:copy\"");
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+    }
+
+    @Test
+    void aClientThatIsOffKeepsItsImage(Cluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machine("node-0");
+        buildLayers(cluster);
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+
+        client.powerOff();
+        try {
+            assertThat(ImageStore.empty(false))
+                    .filteredOn(stored -> stored.name().startsWith(image))
+                    .map(ImageStore.Stored::state)
+                    .containsExactly(ImageStore.State.USED);
+        } finally {
+            client.powerOn();
+        }
+
+        cluster.readiness().recover(Polling.READY_AGAIN);
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+    }
+
+    @Test
+    void aDamagedLayerIsUnpackedAgain(Cluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machine("node-0");
+        buildLayers(cluster);
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        shell(
+                "docker run --rm --network=none --volume \"$1:/var/lib/nonet-store\" --entrypoint rm"
+                        + " \"$(docker inspect --format '{{.Image}}' \"$2\")\" \"$3/data/own\"",
+                StoreVolume.NAME,
+                cluster.name() + "-node-0",
+                topLayer(client));
+        run(client, "docker rmi \"$0\" \"$0:copy\"");
+
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+    }
+
+    @Test
+    void severalCommandsAtOnceReadAnImageOnce(Cluster cluster) throws IOException, InterruptedException {
+        buildLayers(cluster);
+        Set<Integer> readers = ConcurrentHashMap.newKeySet();
+
+        Parallel.forEach(List.of(1, 2, 3), command -> {
+            try (HostImages host = HostImages.open()) {
+                ImageStore.provide(
+                        host,
+                        host.find(ClusterImages.name(image)).orElseThrow(),
+                        List.of(cluster.machine("node-0")),
+                        words -> {
+                            if (words.endsWith("MB sent")) {
+                                readers.add(command);
+                            }
+                        });
+            }
+        });
+
+        assertThat(readers).hasSize(1);
+        ClusterImages.of(cluster).provide(ClusterImages.name(image));
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
+    }
+
+    /** As droplets and the clients of earlier releases get it. */
+    @Test
+    void aCopyHasTheSameFiles(Cluster cluster) throws IOException, InterruptedException {
+        Machine client = cluster.machine("node-0");
+        buildLayers(cluster);
+
+        LocalImage.find(image).orElseThrow().copyTo(client, image + ":latest");
+
+        assertThat(topLayer(client)).startsWith("/var/lib/docker/");
+        assertThat(printedBy(cluster)).isEqualTo(LAYERED);
     }
 
     @Test
@@ -118,6 +242,20 @@ class ImagesIT {
 
     private void build(Cluster cluster, String word) throws IOException, InterruptedException {
         shell(BUILD, cluster.name() + "-node-0", image, word);
+    }
+
+    private void buildLayers(Cluster cluster) throws IOException, InterruptedException {
+        shell(BUILD_LAYERS, cluster.name() + "-node-0", image);
+    }
+
+    private String topLayer(Machine client) {
+        return run(client, "realpath \"$(docker image inspect --format '{{.GraphDriver.Data.UpperDir}}' \"$0\")\"");
+    }
+
+    /** The image is {@code $0}. */
+    private String run(Machine client, String script) {
+        return client.run(LIMIT, "cannot run " + script, List.of("sh", "-c", script, image))
+                .strip();
     }
 
     private String printedBy(Cluster cluster) {

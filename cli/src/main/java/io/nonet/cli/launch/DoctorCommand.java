@@ -9,10 +9,12 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.RemovalCommands.Sweep;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Owner;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.docker.Requirement;
+import io.nonet.docker.internal.ImageStore;
 import io.nonet.topology.Topology;
 import java.io.File;
 import java.nio.file.Files;
@@ -82,6 +84,7 @@ public final class DoctorCommand extends ClusterCommand {
                     leftovers.isEmpty()
                             ? new Finding("leftovers", Kind.OK, "none")
                             : new Finding("leftovers", Kind.NOTE, leftovers + "; remove them with nonet sweep"));
+            findings.add(imageStore());
         } catch (EnvironmentUnusableException e) {
             findings.add(new Finding("engine", Kind.PROBLEM, String.valueOf(e.getMessage())));
         }
@@ -93,6 +96,18 @@ public final class DoctorCommand extends ClusterCommand {
         findings.add(program("consul", Kind.NOTE, env));
         findings.add(program("nomad", Kind.NOTE, env));
         return findings;
+    }
+
+    private Finding imageStore() {
+        String subject = "image store";
+        try {
+            long limit = ImageStore.limit(context.environment());
+            return new Finding(subject, Kind.OK, StoredImages.summary(ImageStore.list(), limit));
+        } catch (EnvironmentUnusableException e) {
+            return new Finding(subject, Kind.PROBLEM, String.valueOf(e.getMessage()));
+        } catch (MachineException e) {
+            return new Finding(subject, Kind.NOTE, e.getMessage() + "; each client may get its own copy of an image");
+        }
     }
 
     /** Looks for a program on PATH. */

@@ -124,6 +124,7 @@ public final class RemovalCommands {
                 "  ./nonet sweep --dry-run",
                 "  ./nonet sweep",
                 "  ./nonet sweep --all    every cluster, in use or not",
+                "  ./nonet sweep --images also the unpacked images of jobs",
                 "  ./nonet sweep --on digitalocean --older-than 4h --dry-run"
             })
     public static final class Sweep extends CliCommand {
@@ -135,6 +136,11 @@ public final class RemovalCommands {
 
         @Option(names = "--all", description = "Remove clusters in use, too.")
         private boolean all;
+
+        @Option(
+                names = "--images",
+                description = "Also empty the store of unpacked images, except for those that a cluster uses.")
+        private boolean images;
 
         @Mixin
         private final ProviderOption provider = new ProviderOption();
@@ -152,6 +158,9 @@ public final class RemovalCommands {
                 throw wrong("--all, --older-than: expected one of them; --all removes runs of any age");
             }
             if (provider.isCloud()) {
+                if (images) {
+                    throw wrong("--images: expected without --on digitalocean; the images are stored on this computer");
+                }
                 Optional<Duration> age = all ? Optional.of(Duration.ZERO) : Optional.ofNullable(olderThan);
                 new CloudRemoval(context).sweep(age, Optional.ofNullable(name), dryRun);
                 return ExitCode.OK;
@@ -171,6 +180,11 @@ public final class RemovalCommands {
                     }
                     swept++;
                 }
+            }
+            if (images) {
+                List<String> lines = StoredImages.sweep(dryRun);
+                lines.forEach(terminal::print);
+                swept += lines.size();
             }
             if (swept == 0) {
                 terminal.say("There is nothing to sweep.");

@@ -18,12 +18,15 @@ final class RecordedCluster implements TrialCluster {
     private final ClusterRun run;
     private final boolean isNew;
     private final List<Disturbance> share;
+    private final LaunchOrder.Turn turn;
     private final TrialProgress progress;
     private final TrialProgress.Lane lane;
     private volatile Optional<Ending> verdict = Optional.empty();
 
     /** @param isNew whether it is launched for the trial */
-    RecordedCluster(ClusterRun run, boolean isNew, List<Disturbance> share, TrialProgress progress) {
+    RecordedCluster(
+            ClusterRun run, boolean isNew, List<Disturbance> share, LaunchOrder.Turn turn, TrialProgress progress) {
+        this.turn = turn;
         this.isNew = isNew;
         this.run = run;
         this.share = share;
@@ -42,7 +45,11 @@ final class RecordedCluster implements TrialCluster {
     }
 
     @Override
-    public synchronized Cluster start() {
+    public Cluster start() {
+        return turn.take(this::borrow);
+    }
+
+    private synchronized Cluster borrow() {
         // An error on another cluster interrupts this thread, which could then not take back half a launch.
         return isNew ? Parallel.map(List.of(run), ClusterRun::borrow).get(0) : run.borrow();
     }

@@ -16,7 +16,6 @@ import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.TrialOptions;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -25,13 +24,17 @@ import java.util.stream.Stream;
  *
  * @param shares the disturbances of each
  * @param shape the cluster for some disturbances
+ * @param launches the order in which the clusters are launched
  * @param running the existing cluster to run on; empty to launch new ones
  */
 record TrialLayout(
-        List<List<Disturbance>> shares, Function<List<Disturbance>, Topology> shape, Optional<String> running) {
+        List<List<Disturbance>> shares,
+        Function<List<Disturbance>, Topology> shape,
+        LaunchOrder launches,
+        Optional<String> running) {
     /** One disturbance after another on the whole cluster. */
     static TrialLayout single(TrialOptions trial, Topology topology, Optional<String> running) {
-        return new TrialLayout(List.of(trial.selection.all()), any -> topology, running);
+        return new TrialLayout(List.of(trial.selection.all()), any -> topology, LaunchOrder.NONE, running);
     }
 
     /**
@@ -51,10 +54,15 @@ record TrialLayout(
         List<JobSpec> ofAllVersions = Stream.concat(
                         jobs.stream(), trial.oldRead.orElse(List.of()).stream().map(AdaptedJob::spec))
                 .toList();
+        List<List<Disturbance>> divided = shares.among(clusters);
         return new TrialLayout(
-                shares.among(clusters),
+                divided,
                 share ->
                         mayShrink && trial.check.isEmpty() ? Shapes.smallest(topology, ofAllVersions, share) : topology,
+                divided.size() == 1
+                        ? LaunchOrder.NONE
+                        : LaunchOrder.of(
+                                divided, shares::seconds, EngineCapacity.read().processors()),
                 Optional.empty());
     }
 
@@ -62,8 +70,9 @@ record TrialLayout(
         Timeline pulls = Timeline.start(context.clock());
         pulls.addListener(
                 new StepPrinter(line -> context.terminal().say(JobCluster.withoutSecrets(trial.files, line)), true));
-        OptionalLong bytes = TaskImages.pullAndMeasure(
+        boolean hasImages = TaskImages.pull(
                 jobs.stream().map(JobModel::of).filter(job -> !job.isBatch()).toList(), pulls);
-        return bytes.isPresent() ? shares.clustersFor(EngineCapacity.read(), bytes.getAsLong()) : 1;
+        // Otherwise each client may have to pull for itself.
+        return hasImages ? shares.clustersFor(EngineCapacity.read()) : 1;
     }
 }

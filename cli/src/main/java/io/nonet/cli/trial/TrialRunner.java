@@ -9,6 +9,8 @@ import io.nonet.cli.test.RunProgress;
 import io.nonet.cli.test.TestInterrupt;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ShutdownHook;
+import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -28,10 +30,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
 final class TrialRunner {
@@ -102,6 +106,13 @@ final class TrialRunner {
      */
     Ended run(Consumer<Ended> tell) {
         int count = layout.shares().size();
+        if (layout.running().isEmpty()) {
+            TaskImages.unpackAhead(Stream.of(trial.oldRead, trial.read)
+                    .flatMap(read -> read.orElse(List.of()).stream())
+                    .map(job -> JobModel.of(job.spec()))
+                    .filter(job -> trial.onlyStarts() || !job.isBatch())
+                    .toList());
+        }
         context.terminal()
                 .say("Trying " + title() + " on "
                         + layout.running().map("cluster "::concat).orElse(HumanText.count(count, "cluster")) + " (seed "
@@ -153,7 +164,7 @@ final class TrialRunner {
         });
     }
 
-    private RecordedCluster begin(List<Disturbance> share) {
+    private RecordedCluster begin(List<Disturbance> share, LaunchOrder.Turn turn) {
         int number = clusters.size() + 1;
         String name = "try-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more");
         String ownName = name + (number == 1 ? "" : "-cluster-" + number);
@@ -163,7 +174,7 @@ final class TrialRunner {
                 .orElseGet(() -> ClusterRun.begin(
                         context.workingDirectory(), shape, layout.running(), ownName, title, trial.seed, command));
         run.timeline().addListener(layout.shares().size() == 1 ? steps : steps.labelled("[" + number + "] "));
-        RecordedCluster cluster = new RecordedCluster(run, layout.running().isEmpty(), share, progress);
+        RecordedCluster cluster = new RecordedCluster(run, layout.running().isEmpty(), share, turn, progress);
         clusters.add(cluster);
         clusters.get(0).folder().makeLatest();
         return cluster;
@@ -172,13 +183,14 @@ final class TrialRunner {
     private RecordedCluster alone(List<Disturbance> rest) {
         Parallel.forEach(clusters, RecordedCluster::remove);
         kept.ifPresent(KeptClusters::removeAll);
-        return begin(rest);
+        return begin(rest, LaunchOrder.Turn.AT_ONCE);
     }
 
     private Ended runWithProgress() {
         kept.ifPresent(some ->
                 some.keepFor(layout.shares().stream().map(layout.shape()).toList()));
-        layout.shares().forEach(this::begin);
+        Map<List<Disturbance>, LaunchOrder.Turn> turns = layout.launches().turns();
+        layout.shares().forEach(share -> begin(share, turns.getOrDefault(share, LaunchOrder.Turn.AT_ONCE)));
         TrialResult result;
         int code;
         RepeatedWork ticks = RepeatedWork.start(TICK, List.of(progress::tick));

@@ -41,9 +41,24 @@ public final class HostImages implements AutoCloseable {
      *
      * @param architecture as Go names it, such as {@code arm64}
      * @param bytes its size as the engine counts it, packed or not
-     * @param isPulled whether it may have come from a registry
+     * @param name by which it was found
+     * @param digests its names with a digest, by which a registry may have it
      */
-    public record Image(String id, String architecture, long bytes, boolean isPulled) {}
+    public record Image(String id, String architecture, long bytes, String name, List<String> digests) {
+        public Image {
+            digests = List.copyOf(digests);
+        }
+
+        /** Whether it may have come from a registry. */
+        public boolean isPulled() {
+            return !digests.isEmpty();
+        }
+
+        /** Tells its content from that of all others. In containerd's store the id is that of all its architectures. */
+        String key() {
+            return (id.substring(id.indexOf(':') + 1) + "-" + architecture).replaceAll("[^\\w-]", "");
+        }
+    }
 
     HostImages(DockerHttpClient engine, Optional<String> architecture) {
         this.engine = engine;
@@ -81,22 +96,27 @@ public final class HostImages implements AutoCloseable {
 
     /** Empty if the engine has no such image. */
     public Optional<Image> find(ImageName name) {
-        return read("/images/" + name.exact() + "/json" + platform()).map(HostImages::image);
+        return find(name.exact());
+    }
+
+    private Optional<Image> find(String name) {
+        return read("/images/" + name + "/json" + platform()).map(json -> image(name, json));
     }
 
     /** Finds an image by its id, or the start of that. */
     public Optional<Image> findById(String id) {
         return id.matches("(sha256:)?[0-9a-f]+")
-                ? read("/images/" + id + "/json").map(HostImages::image)
+                ? read("/images/" + id + "/json").map(json -> image(id, json))
                 : Optional.empty();
     }
 
-    private static Image image(JsonNode json) {
+    private static Image image(String name, JsonNode json) {
         return new Image(
                 json.path("Id").asText(),
                 json.path("Architecture").asText(""),
                 json.path("Size").asLong(),
-                !json.path("RepoDigests").isEmpty());
+                name,
+                json.path("RepoDigests").valueStream().map(JsonNode::asText).toList());
     }
 
     /** Only containerd's image store has several platforms under one name. Engines that cannot choose ignore this. */
@@ -153,13 +173,26 @@ public final class HostImages implements AutoCloseable {
         }
     }
 
-    /** Reads an image as the archive that {@code docker save} writes. */
-    void save(Image image, ArchiveReader reader) throws IOException {
-        try (Response response = get("/images/" + image.id() + "/get" + platform())) {
+    /**
+     * Reads an image as the archive that {@code docker save} writes.
+     *
+     * @param progress is told each advance in words
+     * @throws ExportException if the engine does not give it
+     */
+    void save(Image image, Consumer<String> progress, ArchiveReader reader) {
+        progress.accept("your engine prepares the archive");
+        // For a platform, containerd's store gives the digest of its manifest as the id, and finds no image by that.
+        boolean isByName = architecture.isPresent();
+        try (Response response = get("/images/" + (isByName ? image.name() : image.id()) + "/get" + platform())) {
             if (response.getStatusCode() != 200) {
-                throw new IOException(message(response));
+                throw new ExportException(message(response));
             }
-            reader.read(response.getBody());
+            ImageArchive.read(response.getBody(), progress, reader);
+        } catch (IOException e) {
+            throw new ExportException(String.valueOf(e.getMessage()));
+        }
+        if (isByName && !find(image.name()).map(Image::id).equals(Optional.of(image.id()))) {
+            throw new ExportException("its name was given to another image meanwhile");
         }
     }
 

@@ -14,14 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Copies an image of this host to the Docker engines of machines. It is read once, and goes to all of them at the same time. */
+/** Gets an image of this host to the Docker engines of machines: from the {@link ImageStore}, or as a copy for each. */
 public final class ImageTransfer {
     private static final Duration SHORT = Duration.ofSeconds(60);
-    /** A machine that loads less is taken to hang. */
-    private static final long BYTES_PER_SECOND = 1_000_000;
-
     private static final int BUFFER = 1 << 16;
 
     /**
@@ -37,7 +35,28 @@ public final class ImageTransfer {
     private static final String LOAD = """
             set -o pipefail
             printed=$(tar --create --blocking-factor 128 --directory "$1" . | docker load --quiet) || exit
-            mkdir -p "${2%/*}" && echo "${printed##* }" >"$2"
+            copy=$(docker image inspect --format '{{.Id}}' "${printed##* }") || exit
+            mkdir -p "${2%/*}" && echo "$copy" >"$2"
+            """;
+
+    /**
+     * An engine reads its folders only when it starts. So it loads the store's image, whose layers are placeholders, and then each of these
+     * becomes a link to the real layer. The image gets its names only after that. Safe to repeat, wherever it was ended.
+     */
+    private static final String LINK = """
+            set -eo pipefail
+            note=$2
+            mkdir -p "${note%/*}" && exec 9<"${note%/*}" && flock 9
+            printed=$(docker load --quiet --input "$1")
+            copy=${printed##* }
+            layers=$(docker image inspect --format '{{index .GraphDriver.Data "UpperDir"}}:{{index .GraphDriver.Data "LowerDir"}}' "$copy")
+            for layer in ${layers//:/ }; do
+                [[ $layer = /* && ! -L $layer ]] || continue
+                [ ! -d "$layer" ] || mv "$layer" "$layer.placeholder"
+                ln -s "$(<"$layer.placeholder/layer")" "$layer"
+            done
+            echo "$copy" >"$note"
+            for name in "${@:3}"; do docker tag "$copy" "$name"; done
             """;
 
     private final HostImages host;
@@ -51,9 +70,8 @@ public final class ImageTransfer {
         this.host = host;
         this.image = image;
         this.names = List.copyOf(names);
-        String id = image.id().substring(image.id().indexOf(':') + 1);
-        this.note = COPIES + id;
-        this.folder = "/var/tmp/nonet-image-" + id;
+        this.note = COPIES + image.key();
+        this.folder = "/var/tmp/nonet-image-" + image.key();
     }
 
     /** Gives the names to the copy that a machine has from before; false if it has none. */
@@ -68,10 +86,28 @@ public final class ImageTransfer {
     }
 
     /**
-     * Returns once all machines have the image. One that fails does not keep the others from getting it.
+     * Returns once these machines run the image from the store.
+     *
+     * @param machines that have {@linkplain StoreVolume#isMountedBy mounted it}
+     * @param progress is told each advance in words
+     * @throws MachineException if the store or a machine fails
+     * @throws ExportException if the host's engine does
+     */
+    public void shareWith(List<Machine> machines, Consumer<String> progress) {
+        List<String> command = new ArrayList<>(
+                List.of("bash", "-c", LINK, "bash", ImageStore.provide(host, image, machines, progress), note));
+        command.addAll(names);
+        Parallel.forEach(
+                machines, machine -> machine.run(SHORT, "cannot use the stored image " + names.get(0), command));
+    }
+
+    /**
+     * Returns once all machines have a copy. The image is read once, and goes to all of them at the same time. One that fails does not keep
+     * the others from getting it.
      *
      * @param progress is told each advance in words
      * @throws MachineException if a machine did not get it
+     * @throws ExportException if that is due to the host's engine
      */
     public void copyTo(List<Machine> machines, Consumer<String> progress) {
         CompletableFuture<Long> sent = new CompletableFuture<>();
@@ -97,23 +133,21 @@ public final class ImageTransfer {
     private void send(List<Pipe> pipes, CompletableFuture<Long> sent, Consumer<String> progress) {
         List<Pipe> open = new ArrayList<>(pipes);
         try {
-            progress.accept("your engine prepares the archive");
-            host.save(image, archive -> {
+            AtomicLong total = new AtomicLong();
+            host.save(image, progress, archive -> {
                 byte[] buffer = new byte[BUFFER];
-                long total = 0;
                 while (!open.isEmpty()) {
                     int count = archive.readNBytes(buffer, 0, BUFFER);
                     if (count == 0) {
                         break;
                     }
                     open.removeIf(pipe -> !write(pipe, ByteBuffer.wrap(buffer, 0, count)));
-                    total += count;
-                    progress.accept(HostImages.megabytes(total) + " sent");
+                    total.addAndGet(count);
                 }
-                progress.accept("the clients unpack " + HostImages.megabytes(total));
-                sent.complete(total);
             });
-        } catch (IOException | RuntimeException e) {
+            progress.accept("the clients unpack " + HostImages.megabytes(total.get()));
+            sent.complete(total.get());
+        } catch (RuntimeException e) {
             sent.completeExceptionally(e);
         } finally {
             pipes.forEach(ImageTransfer::end);
@@ -153,16 +187,11 @@ public final class ImageTransfer {
                             e);
                 }
             }
-            long bytes = sent.exceptionally(e -> -1L).join();
-            if (bytes < 0) {
-                Throwable cause = sent.handle((any, e) -> e).join();
-                throw new MachineException(
-                        machine.node().name(),
-                        "cannot get the image " + names.get(0) + " from your engine: " + cause.getMessage(),
-                        cause);
-            }
+            // Parallel throws the cause of what this throws.
+            long bytes = sent.join();
+            ImageArchive.requireLayers(folder, command -> machine.exec(SHORT, command));
             String problem = "cannot load the image " + names.get(0);
-            Duration limit = SHORT.multipliedBy(5).plusSeconds(Math.max(bytes, image.bytes()) / BYTES_PER_SECOND);
+            Duration limit = ImageArchive.timeToUnpack(Math.max(bytes, image.bytes()));
             machine.run(limit, problem, List.of("bash", "-c", LOAD, "bash", folder, note));
             machine.run(SHORT, problem, naming());
         } finally {

@@ -2,6 +2,7 @@ package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.transport.DockerHttpClient;
 import java.io.ByteArrayInputStream;
@@ -11,12 +12,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class HostImagesTest {
     private static final List<RegistryLogin> LOGINS =
             List.of(RegistryLogin.of("old", "a"), RegistryLogin.of("new", "b"));
+    private static final ImageName SHOP = ImageName.parse("shop").orElseThrow();
     private static final String PULLED = """
             {"status": "Pulling fs layer", "id": "a"}
             {"status": "Pulling fs layer", "id": "b"}
@@ -51,6 +54,43 @@ class HostImagesTest {
         assertThat(logins).hasSize(1);
     }
 
+    @Test
+    void savesAnImageOfAnotherArchitectureByItsName() {
+        HostImages host = containerd(() -> "sha256:aa");
+        List<String> read = new ArrayList<>();
+
+        host.save(
+                host.find(SHOP).orElseThrow(),
+                progress::add,
+                archive -> read.add(new String(archive.readAllBytes(), UTF_8)));
+
+        assertThat(read).containsExactly("the archive");
+    }
+
+    @Test
+    void doesNotTakeAnImageThatWasRebuiltMeanwhileForTheOldOne() {
+        HostImages host = containerd(List.of("sha256:aa", "sha256:bb").iterator()::next);
+        HostImages.Image image = host.find(SHOP).orElseThrow();
+
+        assertThatThrownBy(() -> host.save(image, progress::add, InputStream::readAllBytes))
+                .isInstanceOf(ExportException.class);
+    }
+
+    /** An engine that knows an image only by its name, as containerd's store does if a platform is asked for. */
+    private static HostImages containerd(Supplier<String> ids) {
+        DockerHttpClient engine = new DockerHttpClient() {
+            @Override
+            public Response execute(Request request) {
+                assertThat(request.path()).startsWith("/images/shop:latest/").contains("arm64");
+                return new Answer(request.path().contains("/get") ? "the archive" : "{\"Id\": \"" + ids.get() + "\"}");
+            }
+
+            @Override
+            public void close() {}
+        };
+        return new HostImages(engine, Optional.of("arm64"));
+    }
+
     private static String error(String message) {
         return "{\"errorDetail\": {\"message\": \"" + message + "\"}}";
     }
@@ -68,8 +108,7 @@ class HostImagesTest {
             @Override
             public void close() {}
         };
-        return new HostImages(engine, Optional.empty())
-                .pull(ImageName.parse("shop").orElseThrow(), LOGINS, progress::add);
+        return new HostImages(engine, Optional.empty()).pull(SHOP, LOGINS, progress::add);
     }
 
     private record Answer(String text) implements DockerHttpClient.Response {

@@ -6,23 +6,27 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
+import io.nonet.docker.internal.ExportException;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.HostImages.Image;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.docker.internal.ImageTransfer;
 import io.nonet.docker.internal.PullError;
 import io.nonet.docker.internal.RegistryLogins;
+import io.nonet.docker.internal.StoreVolume;
 import io.nonet.junit.Story;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Driver;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Gets images onto a cluster's clients. The user's engine pulls what it lacks, and the clients get a copy. They pull by themselves only
+ * Gets images onto a cluster's clients. The user's engine pulls what it lacks, and the clients get it from there. They pull by themselves only
  * where they have a way to a registry that the engine has not.
  */
 public final class ClusterImages {
@@ -145,7 +149,11 @@ public final class ClusterImages {
             Image image = local.orElseThrow(() ->
                     MissingImageException.ofPull(name, "the engine does not list it after its pull", "", architecture));
             requireArchitecture(name, image, architecture);
-            return copy(new ImageTransfer(host, image, names), name);
+            try {
+                return handOver(new ImageTransfer(host, image, names), name);
+            } catch (ExportException e) {
+                return pullSameOnClients(name, image, names, e);
+            }
         } finally {
             engine.ifPresent(HostImages::close);
         }
@@ -165,17 +173,48 @@ public final class ClusterImages {
                 timeline, "pull " + name + " with your Docker", progress -> host.pull(name, found.found(), progress));
     }
 
-    private boolean copy(ImageTransfer transfer, ImageName name) {
+    private boolean handOver(ImageTransfer transfer, ImageName name) {
         List<Machine> lacking = Parallel.byItem(clients, transfer::nameCopy).entrySet().stream()
                 .filter(has -> !has.getValue())
                 .map(has -> has.getKey())
                 .toList();
-        if (lacking.isEmpty()) {
-            return false;
+        List<Machine> rest = new ArrayList<>(lacking);
+        List<Machine> withStore =
+                lacking.stream().filter(StoreVolume::isMountedBy).toList();
+        if (!withStore.isEmpty() && share(transfer, name, withStore)) {
+            rest.removeAll(withStore);
         }
+        if (!rest.isEmpty()) {
+            copy(transfer, name, rest);
+        }
+        return !lacking.isEmpty();
+    }
+
+    /** False if the store does not work, and copies may. */
+    private boolean share(ImageTransfer transfer, ImageName name, List<Machine> machines) {
+        return Progress.step(cluster.timeline(), "share " + name + " with the clients", progress -> {
+            try {
+                transfer.shareWith(machines, progress);
+                return true;
+            } catch (MachineException e) {
+                String error = Story.reason(e);
+                if (PullError.of(name.toString(), error) == PullError.FULL_DISK) {
+                    throw MissingImageException.ofFullDisk(error);
+                }
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                new Story(cluster.timeline())
+                        .warn("Each client gets a copy of " + name + ", which is slower: " + error);
+                return false;
+            }
+        });
+    }
+
+    private void copy(ImageTransfer transfer, ImageName name, List<Machine> machines) {
         try {
-            return Progress.step(cluster.timeline(), "copy " + name + " to the clients", progress -> {
-                transfer.copyTo(lacking, progress);
+            Progress.step(cluster.timeline(), "copy " + name + " to the clients", progress -> {
+                transfer.copyTo(machines, progress);
                 return true;
             });
         } catch (MachineException e) {
@@ -192,6 +231,40 @@ public final class ClusterImages {
         }
     }
 
+    /** For an image that the user's engine has and cannot export. By its tag a registry may have another one, so they pull its digest. */
+    private boolean pullSameOnClients(ImageName name, Image image, List<String> names, ExportException cause) {
+        String error = Story.reason(cause);
+        if (PullError.of(name.toString(), error) == PullError.FULL_DISK) {
+            throw MissingImageException.ofFullDisk(error);
+        }
+        Optional<ImageName> same = image.digests().stream()
+                .flatMap(text -> ImageName.parse(text).stream())
+                .max(Comparator.comparing(one -> one.repository().equals(name.repository())));
+        String more = "";
+        if (same.isPresent() && !cluster.topology().offline()) {
+            List<String> errors = pullOnAll(same.get(), names, "since your Docker cannot export it");
+            if (errors.isEmpty()) {
+                return true;
+            }
+            more = lines(Stream.of("The clients cannot pull it, either: " + errors.get(0)));
+        }
+        throw new MissingImageException(
+                "which your Docker engine cannot export: " + error + more,
+                "pull or build it again, until docker save " + name + " has its layers. With containerd's image store,"
+                        + " first remove it and the images that share layers with it",
+                true);
+    }
+
+    /** Returns the errors. */
+    private List<String> pullOnAll(ImageName name, List<String> names, String why) {
+        return Progress.step(
+                cluster.timeline(),
+                "pull " + name + " on the clients, " + why,
+                progress -> Parallel.map(clients, client -> pullOn(client, name, names)).stream()
+                        .flatMap(Optional::stream)
+                        .toList());
+    }
+
     /**
      * Lets the clients try, if they may do better than the user's engine.
      *
@@ -204,12 +277,7 @@ public final class ClusterImages {
         if (cluster.topology().offline() || !mayHelp) {
             throw MissingImageException.ofPull(name, error, more, architecture);
         }
-        List<String> errors = Progress.step(
-                cluster.timeline(),
-                "pull " + name + " on the clients, since your Docker cannot",
-                progress -> Parallel.map(clients, client -> pullOn(client, name, names)).stream()
-                        .flatMap(Optional::stream)
-                        .toList());
+        List<String> errors = pullOnAll(name, names, "since your Docker cannot");
         if (!errors.isEmpty()) {
             // Where only the clients got an answer, theirs has the remedy.
             boolean isTelling = PullError.of(name.toString(), errors.get(0)) != PullError.UNREACHABLE

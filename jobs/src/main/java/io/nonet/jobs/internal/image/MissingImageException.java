@@ -59,6 +59,13 @@ public final class MissingImageException extends RuntimeException {
                 kind == PullError.RATE_LIMIT || kind == PullError.FORMAT || kind == PullError.FULL_DISK);
     }
 
+    static MissingImageException ofFullDisk(String error) {
+        return new MissingImageException(
+                "for which your Docker engine has no room: " + error,
+                "make room for three times its size: docker system df shows what uses the disk",
+                true);
+    }
+
     /** What to do, beginning in lower case and without a full stop. */
     public String remedy() {
         return remedy;

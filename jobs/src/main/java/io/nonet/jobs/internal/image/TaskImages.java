@@ -1,7 +1,9 @@
 package io.nonet.jobs.internal.image;
 
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.docker.internal.HostImages;
 import io.nonet.docker.internal.ImageName;
+import io.nonet.docker.internal.ImageStore;
 import io.nonet.docker.internal.RegistryLogins;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.JobModel;
@@ -10,12 +12,9 @@ import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.Timeline;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The images that tasks name, as far as that needs no cluster. */
 public final class TaskImages {
-    private static final long ENVOY_BYTES = 150_000_000;
-
     private TaskImages() {}
 
     /** Empty for other drivers, for a stand-in, and where Nomad loads the image from an archive. Nomad drops a scheme. */
@@ -28,31 +27,65 @@ public final class TaskImages {
     }
 
     /**
-     * The size of all images of these jobs. The user's engine pulls those that it lacks.
+     * Has the user's engine pull the images of these jobs that it lacks.
      *
-     * @return empty if one takes more than the user's own logins, or is not to be had; {@link ClusterImages} will say why
+     * @return false if one takes more than the user's own logins, or is not to be had; {@link ClusterImages} will say why
      */
-    public static OptionalLong pullAndMeasure(List<JobModel> jobs, Timeline timeline) {
-        long bytes = jobs.stream().anyMatch(job -> !job.proxies().isEmpty()) ? ENVOY_BYTES : 0;
-        List<String> names = jobs.stream()
+    public static boolean pull(List<JobModel> jobs, Timeline timeline) {
+        try (HostImages host = HostImages.open()) {
+            for (String text : names(jobs)) {
+                Optional<ImageName> name = ImageName.parse(text);
+                if (name.isEmpty()) {
+                    return false;
+                }
+                if (host.find(name.get()).isEmpty()
+                        && ClusterImages.pull(
+                                        timeline,
+                                        host,
+                                        name.get(),
+                                        new RegistryLogins(name.get()).addUsers(System.getenv()))
+                                .isPresent()) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Begins to unpack those images of these jobs that the user's engine has, and returns at once. {@link ClusterImages} waits for that,
+     * and says what is wrong if it fails.
+     *
+     * @throws EnvironmentUnusableException if the user's limit for the store is wrong
+     */
+    public static void unpackAhead(List<JobModel> jobs) {
+        List<ImageName> names = names(jobs).stream()
+                .flatMap(text -> ImageName.parse(text).stream())
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        var unused = ImageStore.limit(System.getenv());
+        Thread thread = new Thread(() -> unpack(names), "nonet-unpack");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void unpack(List<ImageName> names) {
+        try (HostImages host = HostImages.open()) {
+            for (ImageName name : names) {
+                host.find(name).ifPresent(image -> ImageStore.provide(host, image, List.of(), words -> {}));
+            }
+        } catch (RuntimeException expected) {
+            // The cluster tries the same, and tells the error.
+        }
+    }
+
+    private static List<String> names(List<JobModel> jobs) {
+        return jobs.stream()
                 .flatMap(job -> job.tasks().stream())
                 .flatMap(task -> of(task).stream())
                 .distinct()
                 .toList();
-        try (HostImages host = HostImages.open()) {
-            for (String text : names) {
-                Optional<HostImages.Image> image = ImageName.parse(text)
-                        .flatMap(name -> host.find(name).or(() -> {
-                            ClusterImages.pull(
-                                    timeline, host, name, new RegistryLogins(name).addUsers(System.getenv()));
-                            return host.find(name);
-                        }));
-                if (image.isEmpty()) {
-                    return OptionalLong.empty();
-                }
-                bytes += image.get().bytes();
-            }
-        }
-        return OptionalLong.of(bytes);
     }
 }

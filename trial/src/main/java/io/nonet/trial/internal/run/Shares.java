@@ -30,19 +30,20 @@ import java.util.stream.Stream;
 public final class Shares {
     public static final int MOST_CLUSTERS = 8;
 
-    /** Processor seconds to launch and remove a client with its share of the servers, to start a task, and to load a gigabyte. */
+    /** Processor seconds to launch and remove a client with its share of the servers, and to start a task. */
     private static final double PER_CLIENT = 2;
 
     private static final double PER_TASK = 1;
-    private static final double PER_GIGABYTE = 40;
+
+    /** Seconds until a task has started and its check has noticed; and for which the jobs must then stay healthy. */
+    private static final long TO_START = 5;
+
+    private static final long CALM = Requests.LATELY.toSeconds();
 
     private static final long NODE_MEGABYTES = 100;
 
     /** Nomad's default. */
     private static final int TASK_MEGABYTES = 300;
-
-    /** For the copies of images on all clients. No engine tells how much of its disk is free. */
-    private static final double MOST_GIGABYTES = 10;
 
     private final Topology topology;
     private final List<Group> groups;
@@ -87,23 +88,16 @@ public final class Shares {
         return together;
     }
 
-    /**
-     * The number of clusters with which the trial ends soonest, of those that a host bears.
-     *
-     * @param imageBytes the size of the jobs' images
-     */
-    public int clustersFor(EngineCapacity host, long imageBytes) {
+    /** The number of clusters with which the trial ends soonest, of those that a host bears. */
+    public int clustersFor(EngineCapacity host) {
         int clients = topology.nomadClients().size();
-        double gigabytes = clients * (imageBytes / 1e9);
         long megabytes = NODE_MEGABYTES * topology.nodes().size()
                 + ofAllTasks(task -> task.resources().megabytes().orElse(TASK_MEGABYTES));
-        double toStart = (clients * PER_CLIENT + ofAllTasks(task -> 1) * PER_TASK + gigabytes * PER_GIGABYTE)
-                / host.processors();
+        double toStart = (clients * PER_CLIENT + ofAllTasks(task -> 1) * PER_TASK) / host.processors();
         // A cluster under requests keeps half a processor busy. A quarter of the processors and of the memory stays
         // free.
-        IntPredicate isBorne = count -> count * 0.5 <= host.processors() * 0.75
-                && count * megabytes <= host.megabytes() * 3 / 4
-                && count * gigabytes <= MOST_GIGABYTES;
+        IntPredicate isBorne =
+                count -> count * 0.5 <= host.processors() * 0.75 && count * megabytes <= host.megabytes() * 3 / 4;
         return IntStream.rangeClosed(1, MOST_CLUSTERS)
                 .filter(isBorne)
                 .boxed()
@@ -150,7 +144,8 @@ public final class Shares {
                 .distinct();
     }
 
-    private long seconds(List<Disturbance> disturbances) {
+    /** How long these disturbances take on one cluster. */
+    public long seconds(List<Disturbance> disturbances) {
         return rounds(disturbances)
                 .mapToLong(round -> round.equals(Selection.OF_RELEASE)
                         // The jobs start once more, and are rolled out twice.
@@ -172,18 +167,26 @@ public final class Shares {
             return update;
         }
         if (impact.has(Trait.DRAINS)) {
-            return 8 + toSettle;
+            return stop() + TO_START + CALM + toSettle;
         }
         if (impact.has(Trait.KILLS_TASK)) {
-            return (22 + toSettle)
+            return (15 + TO_START + CALM + toSettle)
                     * groups.stream()
                             .mapToInt(group -> group.lastingTasks().size())
                             .reduce(1, Math::max);
         }
         if (impact.kind() == Kind.INDIRECT) {
-            return 20 + (impact.has(Trait.HITS_CLIENT) ? toSettle : 0);
+            return 15 + CALM + (impact.has(Trait.HITS_CLIENT) ? toSettle : 0);
         }
-        return 40 + toSettle;
+        return 25 + TO_START + CALM + toSettle;
+    }
+
+    private long stop() {
+        return 3
+                + groups.stream()
+                        .mapToLong(group -> group.shutdownDelay().toSeconds())
+                        .max()
+                        .orElse(0);
     }
 
     private static long secondsOfUpdate(Group group) {
@@ -191,7 +194,8 @@ public final class Shares {
         int atOnce = update.maxParallel().orElse(1);
         long waves = atOnce < 1 ? 1 : (group.count() + atOnce - 1) / atOnce;
         return waves
-                * (3
+                * (TO_START
+                        + 3
                         + group.shutdownDelay().toSeconds()
                         + update.minHealthyTime().map(Duration::toSeconds).orElse(10L));
     }

@@ -48,23 +48,15 @@ class SharesTest {
 
     @Test
     void aHostBearsWhatItsProcessorsAndItsMemoryAllow() {
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(1, 16_000), 0))
+        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(1, 16_000)))
                 .isEqualTo(1);
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(2, 16_000), 0))
+        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(2, 16_000)))
                 .isEqualTo(3);
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(8, 16_000), 0))
+        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(8, 16_000)))
                 .isEqualTo(4);
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(8, 2_000), 0))
+        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(8, 2_000)))
                 .isEqualTo(1);
-        assertThat(usual(NINE, 3, 8_000).clustersFor(new EngineCapacity(8, 16_000), 0))
-                .isEqualTo(1);
-    }
-
-    @Test
-    void aLargeImageIsNotCopiedToMoreClusters() {
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(2, 16_000), 1_500_000_000))
-                .isEqualTo(1);
-        assertThat(usual(NINE, 3, 100).clustersFor(new EngineCapacity(64, 64_000), 3_000_000_000L))
+        assertThat(usual(NINE, 3, 8_000).clustersFor(new EngineCapacity(8, 16_000)))
                 .isEqualTo(1);
     }
 

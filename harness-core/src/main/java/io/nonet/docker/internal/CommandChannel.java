@@ -1,12 +1,20 @@
-package io.nonet.docker;
+package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.async.ResultCallback;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Frame;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.LogConfig;
 import io.nonet.cluster.ExecResult;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +28,11 @@ import java.util.stream.Collectors;
  * Runs any number of commands in a container over one connection, to its first process. The engine's own way starts several processes
  * for each command and each copy, which takes longer than Nomad needs for a job file. Thread-safe.
  */
-final class CommandChannel implements AutoCloseable {
+public final class CommandChannel implements AutoCloseable {
     /**
      * The other end, in Perl. A request is a line with a number, the command's input and its words; an answer has that number, the exit code
-     * and both outputs. Texts are hexadecimal. An empty line now and then keeps the connection open. It ends with its input, or after 30
-     * minutes.
+     * and both outputs. Texts are hexadecimal. An empty line now and then keeps the connection open. It ends with its input, or 30
+     * minutes after the last request.
      */
     static final String SERVER = """
             $| = 1;
@@ -33,6 +41,7 @@ final class CommandChannel implements AutoCloseable {
             $SIG{ALRM} = sub { exit if time - $^T > 1800; answer(); alarm 20 };
             alarm 20;
             while (my $line = <STDIN>) {
+                $^T = time;
                 next if fork // die $!;
                 $SIG{CHLD} = 'DEFAULT';
                 chomp $line;
@@ -69,8 +78,50 @@ final class CommandChannel implements AutoCloseable {
         this.requests = requests;
     }
 
+    /**
+     * Makes the server the first process of a container without a network. The container then also ends if this process is killed.
+     *
+     * @param host its other settings
+     */
+    public static void serve(CreateContainerCmd container, HostConfig host) {
+        container
+                .withEntrypoint("perl", "-e", SERVER)
+                .withStdinOpen(true)
+                .withStdInOnce(true)
+                .withAttachStdin(true)
+                .withHostConfig(host.withNetworkMode("none")
+                        .withAutoRemove(true)
+                        // Its output may have jobs, with their secrets.
+                        .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE)));
+    }
+
+    /** Starts such a container, and connects to it. */
+    public static CommandChannel open(DockerClient docker, String container) throws IOException {
+        docker.startContainerCmd(container).exec();
+        Pipe pipe = Pipe.open();
+        CommandChannel channel = new CommandChannel(Channels.newOutputStream(pipe.sink()));
+        docker.attachContainerCmd(container)
+                .withStdIn(Channels.newInputStream(pipe.source()))
+                .withStdOut(true)
+                .withFollowStream(true)
+                .exec(new ResultCallback.Adapter<Frame>() {
+                    @Override
+                    public void onNext(Frame frame) {
+                        channel.receive(frame.getPayload());
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        try (channel) {
+                            super.close();
+                        }
+                    }
+                });
+        return channel;
+    }
+
     /** Starts a command. Its result fails if the connection ends before. */
-    Future<ExecResult> start(List<String> command, byte[] input) throws IOException {
+    public Future<ExecResult> start(List<String> command, byte[] input) throws IOException {
         String number = Long.toString(numbers.incrementAndGet());
         CompletableFuture<ExecResult> result = new CompletableFuture<>();
         open.put(number, result);

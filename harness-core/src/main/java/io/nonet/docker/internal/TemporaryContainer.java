@@ -1,4 +1,4 @@
-package io.nonet.docker;
+package io.nonet.docker.internal;
 
 import static java.util.Objects.requireNonNull;
 
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A short-lived helper container without a network. It is removed when this is closed or the process ends. */
-final class TemporaryContainer implements AutoCloseable {
+public final class TemporaryContainer implements AutoCloseable {
     private final ShutdownHook hook = new ShutdownHook("remove a temporary container", this::close);
     private final DockerClient docker;
     private @Nullable String id;
@@ -26,7 +26,7 @@ final class TemporaryContainer implements AutoCloseable {
      *
      * @throws IllegalStateException if the process is ending
      */
-    static TemporaryContainer create(DockerClient docker, String image, Consumer<CreateContainerCmd> settings) {
+    public static TemporaryContainer create(DockerClient docker, String image, Consumer<CreateContainerCmd> settings) {
         TemporaryContainer container = new TemporaryContainer(docker);
         // If the process ends meanwhile, it waits and then removes the container.
         synchronized (container) {
@@ -42,7 +42,7 @@ final class TemporaryContainer implements AutoCloseable {
         return container;
     }
 
-    synchronized String id() {
+    public synchronized String id() {
         return requireNonNull(id, "a container that was removed");
     }
 
@@ -51,7 +51,7 @@ final class TemporaryContainer implements AutoCloseable {
      *
      * @throws com.github.dockerjava.api.exception.DockerClientException if it does not end in time
      */
-    int run(int limitSeconds) {
+    public int run(int limitSeconds) {
         docker.startContainerCmd(id()).exec();
         return docker.waitContainerCmd(id())
                 .exec(new WaitContainerResultCallback())
@@ -61,7 +61,7 @@ final class TemporaryContainer implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (id != null) {
-            ClusterResources.removeContainer(docker, id);
+            Removal.ofContainer(docker, id);
             id = null;
         }
         hook.remove();

@@ -1,4 +1,4 @@
-package io.nonet.docker;
+package io.nonet.docker.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

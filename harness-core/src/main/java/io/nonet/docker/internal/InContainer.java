@@ -1,0 +1,11 @@
+package io.nonet.docker.internal;
+
+import com.github.dockerjava.api.DockerClient;
+
+/** A machine that is a container of this host's engine. */
+public interface InContainer {
+    DockerClient docker();
+
+    /** The container's full id. */
+    String id();
+}

@@ -1,0 +1,45 @@
+package io.nonet.docker.internal;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.exception.NotFoundException;
+import io.nonet.cluster.EnvironmentUnusableException;
+
+/** Removes resources of the engine that others may be removing, too. */
+public final class Removal {
+    private Removal() {}
+
+    /** Kills and removes a container with its volumes; safe to repeat, and on an interrupted thread. */
+    public static void ofContainer(DockerClient docker, String container) {
+        // Calls to the engine would be cancelled while the thread is marked as interrupted.
+        boolean interrupted = Thread.interrupted();
+        try {
+            ifPresent(() -> docker.removeContainerCmd(container)
+                    .withForce(true)
+                    .withRemoveVolumes(true)
+                    .exec());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Runs a removal. Ignores that the resource is gone, or is being removed by another call. */
+    public static void ifPresent(Runnable removal) {
+        try {
+            removal.run();
+        } catch (NotFoundException e) {
+            // It is already gone.
+        } catch (DockerException e) {
+            String answer = String.valueOf(e.getMessage()).strip();
+            if (!(e instanceof ConflictException) || !answer.contains("already in progress")) {
+                throw new EnvironmentUnusableException(
+                        "The engine cannot remove a resource: " + answer,
+                        "Check what still uses it (docker ps -a, docker network inspect), then run nonet down again.",
+                        e);
+            }
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.nonet.docker.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.Image;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.MachineException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A short-lived container that may write to the {@link ImageStore}, and runs {@code image-store.pl} there. Its locks end with it, and it
+ * ends with this process. Its methods throw a {@link MachineException} if they fail.
+ */
+final class StoreContainer implements AutoCloseable {
+    /** Another container may have the lock while it deletes gigabytes. */
+    static final Duration LIMIT = Duration.ofMinutes(10);
+
+    static final String SCRIPT = script();
+
+    private final DockerClient docker;
+    private final TemporaryContainer container;
+    private final CommandChannel channel;
+
+    private StoreContainer(DockerClient docker, TemporaryContainer container, CommandChannel channel) {
+        this.docker = docker;
+        this.container = container;
+        this.channel = channel;
+    }
+
+    static StoreContainer start(DockerClient docker) {
+        try {
+            String image = docker.listImagesCmd().withReferenceFilter("nonet/machine:*").exec().stream()
+                    .max(Comparator.comparing(Image::getCreated))
+                    .orElseThrow(() -> new IOException("the engine has no machine image"))
+                    .getId();
+            TemporaryContainer container = TemporaryContainer.create(
+                    docker,
+                    image,
+                    settings -> CommandChannel.serve(
+                            settings,
+                            Unconfined.host(Capability.SYS_ADMIN, Capability.NET_ADMIN)
+                                    .withBinds(Bind.parse(StoreVolume.NAME + ":" + StoreVolume.FOLDER))));
+            try {
+                return new StoreContainer(docker, container, CommandChannel.open(docker, container.id()));
+            } catch (RuntimeException | IOException e) {
+                container.close();
+                throw e;
+            }
+        } catch (DockerException | IOException e) {
+            throw failure("cannot start its container", e);
+        }
+    }
+
+    String id() {
+        return container.id();
+    }
+
+    /** Runs a command of the script, and returns what it printed. */
+    String run(Duration limit, String command, List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of("perl", "-e", SCRIPT, "--", StoreVolume.FOLDER, command));
+        words.addAll(arguments);
+        ExecResult result = exec(limit, words);
+        if (!result.succeeded()) {
+            throw new MachineException(ImageStore.NAME, command + " " + result.ending());
+        }
+        return result.stdout();
+    }
+
+    ExecResult exec(Duration limit, List<String> command) {
+        try {
+            return channel.start(command, new byte[0]).get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new MachineException(ImageStore.NAME, "did not answer within " + limit.toSeconds() + " s", e);
+        } catch (IOException | ExecutionException e) {
+            throw failure("does not answer", requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MachineException(ImageStore.NAME, "interrupted", e);
+        }
+    }
+
+    /** Unpacks a tar archive into an existing folder. */
+    void unpack(InputStream archive, String folder) {
+        try {
+            docker.copyArchiveToContainerCmd(id())
+                    .withTarInputStream(archive)
+                    .withRemotePath(folder)
+                    .exec();
+        } catch (DockerException | EnvironmentUnusableException e) {
+            // An engine that cannot write closes the connection, and its answer is lost.
+            String free = exec(LIMIT, List.of("stat", "--file-system", "--format=%a", folder))
+                    .stdout();
+            throw failure(free.matches("\\d{1,3}\\s*") ? "no space left" : "cannot receive the image", e);
+        }
+    }
+
+    private static MachineException failure(String problem, Throwable cause) {
+        return new MachineException(
+                ImageStore.NAME,
+                problem + ": " + String.valueOf(cause.getMessage()).strip(),
+                cause);
+    }
+
+    private static String script() {
+        try (InputStream script = requireNonNull(StoreContainer.class.getResourceAsStream("image-store.pl"))) {
+            return new String(script.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        container.close();
+    }
+}
