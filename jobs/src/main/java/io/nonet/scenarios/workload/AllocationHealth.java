@@ -84,8 +84,8 @@ public record AllocationHealth(Allocation allocation, List<String> shortcomings)
     private static String failingChecks(ServiceInstance instance, ServiceBlock service) {
         return instance.checks().stream()
                 .filter(check -> !service.accepts(check))
-                .map(check -> check.name() + " is " + check.status().label() + ": "
-                        + check.output().strip())
+                .map(check -> check.name() + " is " + check.status().label()
+                        + (check.output().isBlank() ? "" : ": " + check.output().strip()))
                 .collect(Collectors.joining("; "));
     }
 

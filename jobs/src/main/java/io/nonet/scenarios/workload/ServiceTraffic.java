@@ -86,6 +86,11 @@ public final class ServiceTraffic implements AutoCloseable {
         default String operation() {
             return "get";
         }
+
+        /** Is asked after each pause whether it sends a request, or pauses once more. */
+        default boolean takesTurn() {
+            return true;
+        }
     }
 
     /**
@@ -137,6 +142,9 @@ public final class ServiceTraffic implements AutoCloseable {
     }
 
     private void send(String name, Client client) {
+        if (!client.takesTurn()) {
+            return;
+        }
         long start = timeline.nanos();
         waiting.put(name, start);
         Answered answer = client.request(start);

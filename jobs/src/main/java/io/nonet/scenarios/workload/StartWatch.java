@@ -8,6 +8,7 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.TaskLives;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import java.time.Duration;
@@ -50,11 +51,8 @@ public final class StartWatch {
     /** How often a service's task is started on one client by default: once, and two restarts. */
     private static final int MAX_ENDS = 3;
 
-    /**
-     * {@code ReasonDelay} in {@code client/allocrunner/taskrunner/restarts/restarts.go}: Nomad restarts the task only after the policy's
-     * {@code interval}, which is half an hour.
-     */
-    private static final String WAITS_FOR_INTERVAL = "applying a delay";
+    /** With {@code mode = "delay"} Nomad restarts a task only after the policy's {@code interval}, by default half an hour. */
+    private static final Duration LONGEST_DELAY = Duration.ofMinutes(2);
 
     /** By now most jobs are healthy, and health checks have run. */
     private static final Duration SLOW = Duration.ofSeconds(25);
@@ -226,9 +224,13 @@ public final class StartWatch {
     private static long ends(Collection<Allocation> sameName, String task) {
         return sameName.stream()
                 .flatMap(allocation -> Stream.ofNullable(allocation.taskStates().get(task)))
-                .flatMap(state -> state.events().stream())
-                .filter(event -> isCause(event) && !event.type().equals(TEMPLATE))
-                .count();
+                // Nomad keeps only the last ten events of a task.
+                .mapToLong(state -> Math.max(
+                        state.events().stream()
+                                .filter(event -> isCause(event) && !event.type().equals(TEMPLATE))
+                                .count(),
+                        state.restarts() + (state.failed() ? 1L : 0L)))
+                .sum();
     }
 
     private boolean isGivenUp(TaskState state, long ends, String group) {
@@ -240,7 +242,8 @@ public final class StartWatch {
         if (cause(state).filter(event -> event.type().equals(TEMPLATE)).isPresent()) {
             return JobModel.of(job.spec()).tasks().size() == 1;
         }
-        boolean restarts = !state.failed() && !mentions(state, WAITS_FOR_INTERVAL);
+        boolean restarts = !state.failed()
+                && TaskLives.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
         return !restarts && (ends >= MAX_ENDS || !isRescheduled(group));
     }
 
@@ -277,11 +280,8 @@ public final class StartWatch {
         /** When Nomad restarts the task; empty if it does not. */
         String restart() {
             return Optional.ofNullable(allocation.taskStates().get(name))
-                    .flatMap(state -> last(state.events()))
-                    .filter(event -> event.type().equals("Restarting"))
-                    .map(event -> event.details().getOrDefault("start_delay", "0"))
-                    .map(nanos -> "Nomad restarts it in "
-                            + Duration.ofNanos(Long.parseLong(nanos)).toSeconds() + " s.")
+                    .flatMap(TaskLives::restartDelay)
+                    .map(delay -> "Nomad restarts it in " + delay.toSeconds() + " s.")
                     .orElse("");
         }
     }

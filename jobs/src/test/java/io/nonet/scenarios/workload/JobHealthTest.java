@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nonet.jobs.testing.TestingCluster;
 import io.nonet.jobs.testing.TestingJob;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Health and failed tasks of a job, by answers of Nomad and Consul. */
 class JobHealthTest {
@@ -102,6 +105,19 @@ class JobHealthTest {
 
         assertThatThrownBy(job("{'Name': 'web', 'Tasks': [{'Name': 'main'}]}")::requireTasksAlive)
                 .hasMessageEndingWith("Exit Code: 3; it wrote no output");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, false", "1800, true"})
+    void givesUpATaskWhoseAttemptsAreUsedUpOnlyIfItsDelayIsLong(long seconds, boolean isGivenUp) {
+        allocationIs("pending", "pending", """
+                {"Type": "Terminated", "DisplayMessage": "Exit Code: 3"},
+                {"Type": "Restarting", "Details": {"start_delay": "%d000000000", "restart_reason": "Exceeded allowed attempts, applying a delay"}}""".formatted(seconds));
+        agents.answers("/v1/client/fs/logs/" + ID, "");
+        RunningJob job = job("{'Name': 'web', 'ReschedulePolicy': {'Attempts': 0, 'Unlimited': false}}");
+
+        assertThat(catchThrowable(job::requireTasksAlive) instanceof TaskEndedException)
+                .isEqualTo(isGivenUp);
     }
 
     @Test

@@ -52,11 +52,6 @@ public final class Caller {
         this.processesBefore = processes();
     }
 
-    /** A status of its own is an answer: a caller cannot be asked to have its dependency's data. That of a balancer is none. */
-    public static boolean isAnswered(Answered request) {
-        return request.error().map(error -> error.matches("\\d{3}|not serving")).orElse(true);
-    }
-
     /** The time that a {@code check_restart} of the group takes to act. */
     Duration toRestart() {
         return group.services().stream()
@@ -75,8 +70,9 @@ public final class Caller {
         Conduct conduct = new Conduct();
         List<Answered> during = during();
         if (!during.isEmpty()) {
-            long unanswered =
-                    during.stream().filter(request -> !isAnswered(request)).count();
+            long unanswered = during.stream()
+                    .filter(request -> !Requests.isAnswered(request))
+                    .count();
             long errors = during.stream().filter(Answered::isFailure).count();
             String time = median(during) + " ms in place of " + median(usual);
             conduct.note(
@@ -101,8 +97,9 @@ public final class Caller {
 
     /** What to change; empty if it answered all of them. */
     Optional<Finding> whyUnanswered(String service) {
-        List<Answered> unanswered =
-                during().stream().filter(request -> !isAnswered(request)).toList();
+        List<Answered> unanswered = during().stream()
+                .filter(request -> !Requests.isAnswered(request))
+                .toList();
         boolean wasUnlisted = unanswered.stream()
                 .flatMap(request -> request.error().stream())
                 .anyMatch(error -> error.equals(Requests.NO_INSTANCE) || error.matches("(404|503) of .*"));

@@ -57,7 +57,8 @@ public final class RoundNotes {
         isHopeless = true;
     }
 
-    boolean isHopeless() {
+    /** Whether it has, and has told why. */
+    public boolean isHopeless() {
         return isHopeless;
     }
 

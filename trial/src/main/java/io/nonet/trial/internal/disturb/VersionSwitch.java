@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobChanges;
@@ -8,6 +7,7 @@ import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -19,9 +19,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -71,13 +69,13 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
                 isRelease ? release(stage, job) : JobUpdate.submit(stage, job, job.spec(), "the old version");
         Duration each = Collections.max(List.of(update.limitOfOne(), new JobTimes(job.spec()).startLimit()));
         stage.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
-        Map<String, Long> unhealthySince = new HashMap<>();
+        Outlook outlook = new Outlook(job, update::runs, each);
         Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {
             if (update.deployment().filter(canaries::seesPromotion).isPresent()) {
                 stage.notes.begins(job, new Phase("while the canaries ran", begin));
                 begin(stage, job, "after their promotion");
             }
-            return neverHealthy(stage, job, update, each, unhealthySince);
+            return neverHealthy(job, update, outlook);
         });
         update.deployment().ifPresent(canaries::count);
         if (stage.notes.phases(job).isEmpty()) {
@@ -92,7 +90,9 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
         }
         problem.ifPresentOrElse(
                 words -> {
-                    stage.notes.found(job, Findings.failure("stuck-update", words + whatFollows(job, update)));
+                    stage.notes.found(
+                            job,
+                            Findings.failure("stuck-update", words + whatFollows(job, update) + outlook.lastAnswers()));
                     stage.notes.givesUp();
                 },
                 () -> begin(stage, job, "when all instances had the " + which + " version"));
@@ -121,26 +121,16 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
         return stage.cluster.timeline().nanos();
     }
 
-    /** Words once an instance of this version has failed, or has not been healthy for this long. */
-    private Optional<String> neverHealthy(
-            Stage stage, TrialJob job, JobUpdate update, Duration limit, Map<String, Long> unhealthySince) {
-        for (AllocationHealth health : job.running.health()) {
-            Allocation allocation = health.allocation();
-            if (update.runs(allocation) && allocation.desiredStatus().equals("run") && !health.isHealthy()) {
-                Duration time = stage.cluster
-                        .timeline()
-                        .since(unhealthySince.computeIfAbsent(allocation.id(), any -> now(stage)));
-                Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
-                if (allocation.isEnded()
-                        || time.compareTo(limit) > 0
-                        || (verdict != null && Boolean.FALSE.equals(verdict.healthy()))) {
-                    return Optional.of("The " + (isRelease ? "new" : "old") + " version does not get healthy: "
-                            + Phrases.name(allocation)
-                            + (allocation.isEnded() ? " has failed" : " is not after " + Phrases.time(time)));
-                }
-            }
-        }
-        return Optional.empty();
+    /** Words once an instance of this version has failed, or will not get healthy. */
+    private Optional<String> neverHealthy(TrialJob job, JobUpdate update, Outlook outlook) {
+        List<AllocationHealth> health = job.running.health();
+        return outlook.whyHopeless(health)
+                .or(() -> health.stream()
+                        .map(AllocationHealth::allocation)
+                        .filter(one -> update.runs(one) && one.desiredStatus().equals("run") && one.isEnded())
+                        .map(one -> Phrases.name(one) + " has failed")
+                        .findFirst())
+                .map(words -> "The " + (isRelease ? "new" : "old") + " version does not get healthy: " + words);
     }
 
     /** What Nomad would do about a release that is stuck. */

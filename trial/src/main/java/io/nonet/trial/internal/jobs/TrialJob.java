@@ -142,7 +142,12 @@ public final class TrialJob {
      * @param excused the groups that need only the instances that Nomad has placed
      */
     public Optional<String> shortcomings(Predicate<Allocation> counts, Map<Group, String> excused) {
-        List<AllocationHealth> all = running.health();
+        return shortcomings(running.health(), counts, excused);
+    }
+
+    /** The same for health that was read before. */
+    Optional<String> shortcomings(
+            List<AllocationHealth> all, Predicate<Allocation> counts, Map<Group, String> excused) {
         List<String> found = new ArrayList<>();
         for (Group group : groups) {
             List<AllocationHealth> own = all.stream()
@@ -158,6 +163,16 @@ public final class TrialJob {
             }
         }
         return found.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", found));
+    }
+
+    /** What the failing checks of its newest allocation with any got, in lines that each begin with a line break. */
+    public String checkAnswers() {
+        return running.running().stream()
+                .sorted(Comparator.comparingLong(Allocation::createIndex).reversed())
+                .map(allocation -> CheckAnswer.lines(CheckAnswer.of(this, allocation)))
+                .filter(lines -> !lines.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     private String why(Group group, List<AllocationHealth> own) {

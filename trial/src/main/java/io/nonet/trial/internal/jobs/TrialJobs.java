@@ -253,19 +253,26 @@ public final class TrialJobs {
     private Optional<String> awaitStart(TrialJob job) {
         StartWatch watch = new StartWatch(job.running, words -> story.step(words, () -> {}));
         Duration limit = Collections.max(List.of(Waits.RECOVERY, new JobTimes(job.spec()).startLimit()));
+        Outlook outlook =
+                new Outlook(job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
         try {
             // A task that ends at once may count as healthy for a moment.
             Duration stableFor = all.size() == 1 ? Duration.ZERO : Duration.ofSeconds(1);
             return waits.until("job " + job.id() + " is healthy", limit.plusSeconds(job.count()), stableFor, () -> {
-                watch.look();
-                job.unplaced().forEach((group, reason) -> {
-                    throw new JobFileException(
-                            job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
-                });
-                return job.shortcomings();
-            });
-        } catch (TaskEndedException e) {
-            return Optional.of(Story.reason(e));
+                        watch.look();
+                        job.unplaced().forEach((group, reason) -> {
+                            throw new JobFileException(
+                                    job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
+                        });
+                        List<AllocationHealth> health = job.running.health();
+                        outlook.whyHopeless(health).ifPresent(words -> {
+                            throw new GivenUp(words);
+                        });
+                        return job.shortcomings(health, any -> true, Map.of());
+                    })
+                    .map(missing -> missing + outlook.lastAnswers());
+        } catch (TaskEndedException | GivenUp e) {
+            return Optional.of(Story.reason(e) + outlook.lastAnswers());
         }
     }
 

@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.observe;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
@@ -9,22 +7,30 @@ import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Trouble;
+import io.nonet.trial.internal.round.Troubles;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Watches for trouble that no disturbance has caused, as on a host that is overloaded. A job is not to blame for what fails then. */
+/** Watches for trouble that no disturbance has caused, as on a host that is overloaded. It notes when that was. */
 public final class ClusterWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** As long as a result allows for a busy machine. */
     private static final Duration LONGEST_STALL = Duration.ofSeconds(2);
+
+    /** How long a client may have been silent when Consul reports it, or Nomad, whose heartbeats come at most 20 s apart and 10 s late. */
+    private static final Duration TO_CONSULS_REPORT = Duration.ofSeconds(10);
+
+    private static final Duration TO_NOMADS_REPORT = Duration.ofSeconds(30);
 
     /** All that watch now. They share Nonet's process, so only the first measures that. */
     private static final Queue<ClusterWatch> OPEN = new ConcurrentLinkedQueue<>();
@@ -33,12 +39,24 @@ public final class ClusterWatch implements AutoCloseable {
     private final HostLoad ofNonet = HostLoad.ofNonet();
     private final Predicate<String> isDisturbed;
     private final Set<String> readyClients;
-    private final AtomicReference<Optional<String>> trouble = new AtomicReference<>(Optional.empty());
+    private final List<Trouble> seen = new ArrayList<>();
+    private final LongSupplier relayFailures;
+    private final long begin;
     private final RepeatedWork polling;
     private long lastTick;
+    private long knownFailures;
 
-    /** @param control does a little work on the cluster's host */
-    public ClusterWatch(Cluster cluster, Predicate<String> isDisturbed, Supplier<Optional<Relay.Work>> control) {
+    /**
+     * Begins to watch.
+     *
+     * @param control does a little work on the cluster's host
+     * @param relayFailures how often the relay has not answered so far
+     */
+    public ClusterWatch(
+            Cluster cluster,
+            Predicate<String> isDisturbed,
+            Supplier<Optional<Relay.Work>> control,
+            LongSupplier relayFailures) {
         HostLoad ofCluster = HostLoad.ofCluster();
         this.cluster = cluster;
         this.isDisturbed = isDisturbed;
@@ -46,13 +64,18 @@ public final class ClusterWatch implements AutoCloseable {
                 .filter(NodeStub::isReady)
                 .map(NodeStub::id)
                 .collect(Collectors.toSet());
-        this.lastTick = cluster.timeline().nanos();
+        this.relayFailures = relayFailures;
+        this.knownFailures = relayFailures.getAsLong();
+        this.begin = now();
+        this.lastTick = begin;
         this.polling = RepeatedWork.start(
                 PAUSE,
                 List.of(
                         this::tick,
                         this::lookAtClients,
-                        () -> control.get().flatMap(ofCluster::add).ifPresent(this::saw),
+                        () -> control.get()
+                                .flatMap(work -> ofCluster.add(work, now()))
+                                .ifPresent(this::saw),
                         this::measureNonet));
         OPEN.add(this);
     }
@@ -60,24 +83,31 @@ public final class ClusterWatch implements AutoCloseable {
     private void measureNonet() {
         if (equals(OPEN.peek())) {
             Relay.Work work = HostLoad.workHere(cluster.timeline());
-            OPEN.forEach(watch -> watch.ofNonet.add(work).ifPresent(watch::saw));
+            OPEN.forEach(watch -> watch.ofNonet.add(work, watch.now()).ifPresent(watch::saw));
         }
     }
 
-    private void tick() {
-        Duration stall = cluster.timeline().since(lastTick).minus(PAUSE);
-        lastTick = cluster.timeline().nanos();
-        if (stall.compareTo(LONGEST_STALL) > 0) {
-            saw("this computer did not run Nonet for " + Phrases.seconds(stall));
+    private synchronized void tick() {
+        Duration sinceLast = cluster.timeline().since(lastTick);
+        lastTick = now();
+        if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
+            saw("this computer did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
+        }
+        long failures = relayFailures.getAsLong();
+        if (failures > knownFailures) {
+            knownFailures = failures;
+            saw(Relay.FailedException.WORDS, sinceLast, false);
         }
     }
 
     private void lookAtClients() {
+        long asked = now();
         try {
             cluster.nomad().nodes().list().stream()
                     .filter(node -> readyClients.contains(node.id()) && !node.isReady())
                     .filter(node -> !isDisturbed.test(node.name()))
-                    .forEach(node -> saw("Nomad gave up " + node.name() + ", which Nonet did not disturb"));
+                    .forEach(node -> saw(
+                            "Nomad gave up " + node.name() + ", which Nonet did not disturb", TO_NOMADS_REPORT, true));
             if (!cluster.topology().hasConsul()) {
                 return;
             }
@@ -85,25 +115,57 @@ public final class ClusterWatch implements AutoCloseable {
                     .flatMap(instance -> instance.checks().stream())
                     .filter(check -> check.checkId().equals("serfHealth") && !check.isPassing())
                     .filter(check -> !isDisturbed.test(check.node()))
-                    .forEach(check ->
-                            saw("Consul reported " + check.node() + " as failed, which Nonet did not disturb"));
+                    .forEach(check -> saw(
+                            "Consul reported " + check.node() + " as failed, which Nonet did not disturb",
+                            TO_CONSULS_REPORT,
+                            false));
         } catch (ClientException e) {
             boolean isExpected = cluster.systems().stream()
                     .flatMap(system -> system.servers().stream())
                     .anyMatch(server -> isDisturbed.test(server.name()));
             if (!isExpected) {
-                saw("a server that Nonet did not disturb did not answer (" + Story.reason(e) + ")");
+                saw(
+                        "a server that Nonet did not disturb did not answer (" + Story.reason(e) + ")",
+                        cluster.timeline().since(asked).plus(PAUSE),
+                        false);
             }
         }
     }
 
-    private void saw(String words) {
-        trouble.updateAndGet(earlier -> earlier.or(() -> Optional.of(words)));
+    private long now() {
+        return cluster.timeline().nanos();
     }
 
-    /** The first trouble; empty if there was none. */
-    public Optional<String> trouble() {
-        return requireNonNull(trouble.get());
+    /** @param time for which it has gone on until now */
+    private void saw(String words, Duration time, boolean hasLastingEffect) {
+        long now = now();
+        saw(new Trouble(words, Math.max(begin, now - time.toNanos()), now, hasLastingEffect));
+    }
+
+    /** Trouble that goes on stays one. */
+    private synchronized void saw(Trouble next) {
+        for (int i = 0; i < seen.size(); i++) {
+            Trouble known = seen.get(i);
+            if (known.hasLastingEffect() == next.hasLastingEffect()
+                    && next.from() <= known.to() + 2 * PAUSE.toNanos()
+                    && known.from() <= next.to()) {
+                seen.set(
+                        i,
+                        new Trouble(
+                                known.words(),
+                                Math.min(known.from(), next.from()),
+                                Math.max(known.to(), next.to()),
+                                known.hasLastingEffect()));
+                return;
+            }
+        }
+        seen.add(next);
+    }
+
+    /** All until now; empty if there was none. */
+    public synchronized Optional<Troubles> troubles() {
+        tick();
+        return seen.isEmpty() ? Optional.empty() : Optional.of(new Troubles(begin, now(), seen));
     }
 
     @Override

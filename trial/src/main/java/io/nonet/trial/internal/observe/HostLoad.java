@@ -1,22 +1,20 @@
 package io.nonet.trial.internal.observe;
 
-import io.nonet.cluster.Cluster;
-import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Trouble;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.awaitility.core.ConditionTimeoutException;
 
 /** Tells from the times of a sound control whether a host is too busy to judge a job on. Not thread-safe. */
-public final class HostLoad {
+final class HostLoad {
     /** As much as the relay's control does. */
     private static final Duration WORK = Duration.ofMillis(20);
     /** So many in a row: the start of a job takes the processors for a moment, too. */
@@ -25,9 +23,12 @@ public final class HostLoad {
     /** A database waits as long before it acknowledges a write. */
     private static final Duration LONGEST_SAVE = Duration.ofSeconds(2);
 
-    private final Deque<Relay.Work> latest = new ArrayDeque<>();
+    private final Deque<Sample> latest = new ArrayDeque<>();
     /** For all samples together. */
     private final Duration tooLong;
+
+    /** @param end on the timeline */
+    private record Sample(Relay.Work work, long end) {}
 
     private HostLoad(Duration tooLong) {
         this.tooLong = tooLong;
@@ -43,20 +44,7 @@ public final class HostLoad {
         return new HostLoad(Limits.DEFAULT.requestTimeout().multipliedBy(2));
     }
 
-    /** Measures the cluster's host now, where nobody has watched. Returns words if it is too busy. */
-    public static Optional<String> measure(Cluster cluster) {
-        HostLoad load = ofCluster();
-        try (Relay relay = Relay.start(cluster)) {
-            return Stream.generate(relay::work)
-                    .limit(SAMPLES)
-                    .flatMap(work -> work.flatMap(load::add).stream())
-                    .findFirst();
-        } catch (ConditionTimeoutException | MachineException e) {
-            return Optional.of("a sound control beside it did not start either");
-        }
-    }
-
-    /** The same work in Nonet's own process, which has other processors than the containers, or another share of them. */
+    /** The relay's work in Nonet's own process, which has other processors than the containers, or another share of them. */
     static Relay.Work workHere(Timeline timeline) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begin = timeline.nanos();
@@ -67,20 +55,35 @@ public final class HostLoad {
         return new Relay.Work(WORK, timeline.since(begin), Duration.ZERO);
     }
 
-    /** Takes one more time. Returns words if the host is too busy. */
-    Optional<String> add(Relay.Work work) {
+    /**
+     * Takes one more time. If the host is too busy, returns since when and until when that has slowed the work.
+     *
+     * @param now on the timeline
+     */
+    Optional<Trouble> add(Relay.Work work, long now) {
         if (work.toSave().compareTo(LONGEST_SAVE) > 0) {
-            return Optional.of("a sound control beside it waited " + Phrases.seconds(work.toSave()) + " for the disk");
+            return Optional.of(new Trouble(
+                    "a sound control beside it waited " + Phrases.seconds(work.toSave()) + " for the disk",
+                    now - work.toSave().plus(work.taken()).toNanos(),
+                    now,
+                    false));
         }
-        latest.addLast(work);
+        latest.addLast(new Sample(work, now));
         if (latest.size() > SAMPLES) {
             latest.removeFirst();
         }
-        Duration needed = latest.stream().map(Relay.Work::needed).reduce(Duration.ZERO, Duration::plus);
-        Duration taken = latest.stream().map(Relay.Work::taken).reduce(Duration.ZERO, Duration::plus);
-        return taken.compareTo(tooLong) > 0
-                ? Optional.of("a sound control beside it took " + Phrases.seconds(taken) + " for work of "
-                        + Phrases.seconds(needed))
-                : Optional.empty();
+        Duration needed = latest.stream().map(one -> one.work().needed()).reduce(Duration.ZERO, Duration::plus);
+        Duration taken = latest.stream().map(one -> one.work().taken()).reduce(Duration.ZERO, Duration::plus);
+        if (taken.compareTo(tooLong) <= 0) {
+            return Optional.empty();
+        }
+        List<Sample> slow = latest.stream()
+                .filter(one -> one.work().taken().compareTo(tooLong.dividedBy(SAMPLES)) >= 0)
+                .toList();
+        return Optional.of(new Trouble(
+                "a sound control beside it took " + Phrases.seconds(taken) + " for work of " + Phrases.seconds(needed),
+                slow.get(0).end() - slow.get(0).work().taken().toNanos(),
+                slow.get(slow.size() - 1).end(),
+                false));
     }
 }

@@ -66,6 +66,11 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         return new Answered("nobody", start, Duration.ZERO, "", Optional.of(NO_INSTANCE));
     }
 
+    /** A status of its own is an answer: a caller cannot be asked to have its dependency's data. That of a balancer is none. */
+    public static boolean isAnswered(Answered request) {
+        return request.error().map(error -> error.matches("\\d{3}|not serving")).orElse(true);
+    }
+
     /** When a request ended, on the timeline. */
     public static long end(Answered request) {
         return request.startNanos() + request.latency().toNanos();
@@ -207,7 +212,8 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         return false;
     }
 
-    private static String words(Answered request) {
+    /** When and how a request failed. */
+    public static String words(Answered request) {
         return request.error().equals(Optional.of(NO_INSTANCE))
                 ? String.format(
                         Locale.ROOT, "at %.3f s, when no instance was listed as healthy", request.startNanos() / 1e9)

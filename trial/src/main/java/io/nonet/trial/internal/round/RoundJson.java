@@ -80,7 +80,12 @@ public final class RoundJson {
      * @throws IllegalArgumentException if it is no round
      */
     public static RoundRecord read(RoundRecorded recorded) {
-        return MAPPER.convertValue(recorded.round(), RoundRecord.class);
+        Map<String, Object> fields = new HashMap<>(recorded.round());
+        // Earlier releases kept only the words of the first trouble.
+        if (fields.get("trouble") instanceof String words) {
+            fields.put("troubles", Troubles.throughout(words));
+        }
+        return MAPPER.convertValue(fields, RoundRecord.class);
     }
 
     /** Changes the names of fields, too: those of maps are paths and names. */

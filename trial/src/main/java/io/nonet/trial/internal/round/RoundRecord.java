@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  *
  * @param disturbance such as {@code drained-client}; several with commas if they shared the round
  * @param evidence what shows that it took effect
- * @param trouble what went wrong in the cluster or on the host without a disturbance; empty if nothing did
+ * @param troubles what went wrong in the cluster or on the host without a disturbance; empty if nothing did
  * @param check empty if the user has none
  * @param traffic of each probe that was sent
  * @param servicesDown when each service had no healthy instance, if it ever had none
@@ -27,7 +27,7 @@ public record RoundRecord(
         Impact impact,
         Limits limits,
         String evidence,
-        Optional<String> trouble,
+        Optional<Troubles> troubles,
         Optional<CheckRecord> check,
         List<Traffic> traffic,
         Map<String, Span> servicesDown,

@@ -6,10 +6,8 @@ import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.observe.ClusterWatch;
 import io.nonet.trial.internal.observe.Disks;
 import io.nonet.trial.internal.observe.Heartbeats;
-import io.nonet.trial.internal.observe.HostLoad;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
@@ -128,18 +126,17 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        try (ClusterWatch watch = new ClusterWatch(cluster, node -> false, Optional::empty)) {
-            return jobs.start(probes).map(problem -> {
-                Optional<String> trouble = watch.trouble().or(() -> HostLoad.measure(cluster));
-                hadTrouble = trouble.isPresent();
-                return new Ending(
-                        mishaps.missingServices.isEmpty() && trouble.isEmpty() ? Verdict.FAILED : Verdict.INCONCLUSIVE,
-                        mishaps.withMissingServices(trouble.map(words -> Findings.excuse(words, problem))
-                                        .orElse(problem))
-                                + new Mesh(cluster, jobs)
-                                        .denied().stream().map("\n"::concat).collect(Collectors.joining()));
-            });
-        }
+        return JobStart.run(cluster, jobs, probes).map(failure -> {
+            hadTrouble = failure.excuse().isPresent();
+            String reason = failure.excuse()
+                    .map(words -> Findings.excuse(words, failure.problem()))
+                    .orElse(failure.problem());
+            return new Ending(
+                    mishaps.missingServices.isEmpty() && !hadTrouble ? Verdict.FAILED : Verdict.INCONCLUSIVE,
+                    mishaps.withMissingServices(reason)
+                            + new Mesh(cluster, jobs)
+                                    .denied().stream().map("\n"::concat).collect(Collectors.joining()));
+        });
     }
 
     /** A service may pass its checks and yet be closed to Nonet's clients: it speaks UDP, wants a certificate, or listens on loopback. */

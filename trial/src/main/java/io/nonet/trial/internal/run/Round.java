@@ -2,7 +2,6 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Observation;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.JobCheck.Moment;
@@ -45,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** One disturbance, or several at once: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
@@ -82,6 +82,7 @@ final class Round {
     /** @throws InconclusiveException if requests or the user's check fail before the disturbance */
     void prepare() {
         setup.disturbed().clear();
+        setup.clients().prepareFor(impact);
         Map<ServiceProbe, String> failing = setup.awaitRequests("requests succeed", CheckRuns.WARM_UP, now());
         if (!failing.isEmpty()) {
             throw new InconclusiveException(
@@ -100,25 +101,24 @@ final class Round {
     RoundRecord run() {
         Map<Group, List<Disk>> disks = switchVersions(setup.disks().readAndTrace());
         List<Allocation> before = jobs.running();
-        long relayFailures = setup.clients().relayFailures();
+        // Without power, the relay of droplets is off, too.
+        LongSupplier relayFailures = impact.has(Trait.CUTS_ALL_POWER) ? () -> 0 : setup.clients()::relayFailures;
         Stage stage = new Stage(setup, check, random, toUndo);
         try (check;
-                ClusterWatch clusterWatch =
-                        new ClusterWatch(cluster, setup.disturbed()::contains, setup.clients()::control);
+                ClusterWatch clusterWatch = new ClusterWatch(
+                        cluster, setup.disturbed()::contains, setup.clients()::control, relayFailures);
                 JobWatch watch = new JobWatch(cluster, jobs)) {
             disturb(stage, watch, disks);
             Optional<CheckRecord> runs = endCheck();
             List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());
-            boolean relayFailed = setup.clients().relayFailures() > relayFailures && !impact.has(Trait.CUTS_ALL_POWER);
-            Map<TrialJob, String> lacking = unhealthyJobs(watch);
+            Map<TrialJob, String> lacking = unhealthyJobs(watch, !stage.notes.isHopeless());
             Map<TrialJob, List<String>> leftovers = Leftovers.await(cluster, jobs, watch);
             return new RoundRecord(
                     label,
                     impact,
                     setup.limits(),
                     stage.notes.evidence(),
-                    clusterWatch.trouble().or(() -> Optional.of(Relay.FailedException.WORDS)
-                            .filter(any -> relayFailed)),
+                    clusterWatch.troubles(),
                     runs,
                     traffic,
                     watch.servicesDown.all(),
@@ -270,10 +270,11 @@ final class Round {
     }
 
     /** What each job that is not back lacks. One that fails again and again may be healthy just now. */
-    private Map<TrialJob, String> unhealthyJobs(JobWatch watch) {
+    private Map<TrialJob, String> unhealthyJobs(JobWatch watch, boolean withAnswers) {
         Map<TrialJob, String> found = new HashMap<>();
         unhealthy.ifPresent(words -> {
-            jobs.all.forEach(job -> job.shortcomings().ifPresent(own -> found.put(job, own)));
+            jobs.all.forEach(job ->
+                    job.shortcomings().ifPresent(own -> found.put(job, own + (withAnswers ? job.checkAnswers() : ""))));
             if (found.isEmpty()) {
                 TrialJob last = Collections.max(jobs.all, Comparator.comparingLong(watch::lastIncomplete));
                 found.put(last, "it does not stay healthy: " + words);

@@ -15,6 +15,7 @@ import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.verdict.RoundJudge;
@@ -28,6 +29,8 @@ import java.util.function.Function;
 
 /** Takes the running jobs of one cluster through one round after another. */
 final class Rounds {
+    private static final int LONGEST_REASON = 120;
+
     private final TrialOptions options;
     private final Setup setup;
     private final TrialCluster place;
@@ -147,13 +150,21 @@ final class Rounds {
 
     /** Only a round of its own shows which disturbance a job has noticed. */
     private void runTogether(List<Disturbance> disturbances) {
-        Consumer<Ending> inVain = ending -> story.step("the shared round shows nothing: " + ending.reason(), () -> {});
+        List<String> reasons = new ArrayList<>();
+        Consumer<Ending> inVain = ending -> reasons.add("the shared round shows nothing: " + ending.reason());
         Optional<Played> played = prepare(disturbances, inVain).flatMap(round -> play(round, inVain));
-        if (played.isPresent() && RoundJudge.areUntouched(played.get().record())) {
-            add(disturbances, played.get());
+        played.flatMap(shared -> RoundJudge.whatTouched(shared.record()))
+                .ifPresent(words -> reasons.add("in the shared round " + words));
+        if (reasons.isEmpty()) {
+            add(disturbances, played.orElseThrow());
             return;
         }
-        disturbances.forEach(one -> place.passesOver(one, "will be repeated by itself"));
+        String why = cluster.timeline().redaction().apply(reasons.get(0));
+        story.step("repeat each by itself, since " + why, () -> {});
+        disturbances.forEach(one -> place.passesOver(
+                one,
+                "will be repeated by itself, since "
+                        + Phrases.shortened(why.lines().findFirst().orElse(""), LONGEST_REASON)));
         for (Disturbance one : disturbances) {
             place.begins(List.of(one));
             runAlone(one);

@@ -17,6 +17,8 @@ import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
@@ -70,6 +72,7 @@ public final class Clients implements AutoCloseable {
     private final Stores stores;
     private final Relay relay;
     private final Mesh mesh;
+    private final Throttle throttle = new Throttle();
     private final Map<ServiceProbe, Target> atTheEdge = new HashMap<>();
 
     /** The services with a balancer's tags that are asked without it. */
@@ -127,8 +130,11 @@ public final class Clients implements AutoCloseable {
                     : pause.multipliedBy(SLOWER);
             starts.put(
                     probe,
-                    () -> Sender.of(
-                            ServiceTraffic.of(probe.service(), Collections.nCopies(PER_PROBE, client), own, timeline)));
+                    () -> Sender.of(ServiceTraffic.of(
+                            probe.service(),
+                            Collections.nCopies(PER_PROBE, throttle.apply(client, own)),
+                            own,
+                            timeline)));
             resume(probe);
             if (probe.isRequest() && probe.through().isEmpty()) {
                 connectors.put(probe, client);
@@ -261,9 +267,16 @@ public final class Clients implements AutoCloseable {
         writers.values().forEach(client -> client.ledger.forget());
     }
 
-    /** How long a sound service in the cluster takes for a little work, if it answers. */
+    /** How long a sound service in the cluster takes for a little work, if it answers. The clients send less while that is long. */
     public Optional<Relay.Work> control() {
-        return relay.work();
+        Optional<Relay.Work> work = relay.work();
+        work.ifPresent(throttle::saw);
+        return work;
+    }
+
+    /** Sets how often the clients ask from now on. */
+    public void prepareFor(Impact impact) {
+        throttle.setFullRate(impact.kind() == Kind.GRACEFUL);
     }
 
     /**

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,6 +45,24 @@ public final class Causes {
         templateRestarts();
         restartsByChecks();
         ends();
+    }
+
+    /**
+     * The causes of a start that has failed, in sentences.
+     *
+     * @param told what the result says already; an event that it quotes is not told again
+     */
+    public static List<String> ofStart(Group group, TaskEvents events, List<String> output, String told) {
+        Causes causes = new Causes(group, events, output);
+        boolean quotesEnd = events.firstEnd()
+                        .filter(end -> told.contains(end.event().displayMessage()))
+                        .isPresent()
+                && output.stream().skip(Math.max(0, output.size() - 1)).allMatch(told::contains);
+        return causes.findings.stream()
+                .filter(cause -> !quotesEnd
+                        || !Set.of("task-ended", "not-restarted", "vault-login").contains(cause.id()))
+                .map(Finding::text)
+                .toList();
     }
 
     private void templateRestarts() {

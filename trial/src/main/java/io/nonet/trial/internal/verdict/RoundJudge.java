@@ -26,11 +26,13 @@ import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.Troubles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -104,14 +106,20 @@ public final class RoundJudge {
                 && round.check().stream().allMatch(runs -> runs.lastError().isEmpty());
     }
 
-    /** Whether the jobs have noticed nothing: no request or check has failed, and nothing has happened to a task. */
-    public static boolean areUntouched(RoundRecord round) {
-        return round.traffic().stream()
-                        .allMatch(some -> some.requests().failed().isEmpty())
-                && round.groups().stream()
-                        .allMatch(seen ->
-                                seen.down().isEmpty() && events(seen).all().isEmpty())
-                && verdicts(round).stream().allMatch(one -> one.verdict() == Verdict.PASSED || one.cameBackUnchecked());
+    /** What the jobs have noticed first, in words; empty if no request or check has failed, and nothing has happened to a task. */
+    public static Optional<String> whatTouched(RoundRecord round) {
+        Stream<String> requests = round.traffic().stream().flatMap(some -> some.requests().failed().stream()
+                .map(one -> some.probe() + " failed " + Requests.words(one)));
+        Stream<String> down = round.groups().stream()
+                .filter(seen -> seen.down().isPresent())
+                .map(seen -> seen.group() + " had no healthy instance");
+        Stream<String> events = round.groups().stream()
+                .flatMap(seen -> events(seen).all().stream())
+                .map(one -> one.subject() + " had the event " + one.event().type());
+        Stream<String> verdicts = verdicts(round).stream()
+                .filter(one -> one.verdict() != Verdict.PASSED && !one.cameBackUnchecked())
+                .map(JobTried::reason);
+        return Stream.of(requests, down, events, verdicts).flatMap(some -> some).findFirst();
     }
 
     /** Whether the disturbance itself has seen a job fail. */
@@ -124,7 +132,8 @@ public final class RoundJudge {
         return job.groups().stream().map(GroupRecord::group);
     }
 
-    private JobTried verdict() {
+    /** Adds the failures, and the notes that come with them. */
+    private void findFailures() {
         findings.addAll(job.findings());
         job.unhealthy()
                 .ifPresent(words -> findings.add(Findings.failure("unhealthy", "The job did not come back: " + words)));
@@ -141,6 +150,10 @@ public final class RoundJudge {
         judgeAllocations();
         judgeReturnOfPower();
         job.leftovers().forEach(words -> findings.add(Findings.failure("left-over", words)));
+    }
+
+    private JobTried verdict() {
+        findFailures();
         boolean hasFailed = Findings.anyFailure(findings);
         for (GroupRecord seen : job.groups()) {
             Diagnosis diagnosis =
@@ -234,12 +247,7 @@ public final class RoundJudge {
     private record Ruling(Verdict verdict, String reason) {}
 
     private Ruling rule(Coverage coverage) {
-        String failures = Stream.of(Finding.FAILURE, Finding.CAUSE)
-                .flatMap(kind ->
-                        findings.stream().filter(finding -> finding.kind().equals(kind)))
-                .map(Finding::text)
-                .distinct()
-                .collect(Collectors.joining("\n"));
+        String failures = failures();
         if (impact.has(Trait.MAKES_UP_VALUES)
                 && !job.substitutes().standIns()
                 && backAfter().isEmpty()) {
@@ -259,17 +267,8 @@ public final class RoundJudge {
                     "A client had to pull the image of " + pull.get().subject() + " meanwhile: "
                             + pull.get().event().displayMessage() + ". " + ClientPulls.REMEDY + ".\n" + failures);
         }
-        // No trouble elsewhere explains that an instance leaves its data behind.
-        boolean lostData = findings.stream().anyMatch(GroupData::isLoss);
-        if (Findings.anyFailure(findings)
-                && (round.trouble().isEmpty()
-                        || (lostData && impact.kind() != Kind.INDIRECT)
-                        || releases().anyMatch(ReleaseJudge::failsByItsFile))) {
-            return new Ruling(Verdict.FAILED, failures);
-        }
         if (Findings.anyFailure(findings)) {
-            return excused(
-                    Findings.CLUSTER_TROUBLE, Findings.excuse(round.trouble().orElseThrow(), failures));
+            return round.troubles().map(this::ruleDespite).orElse(new Ruling(Verdict.FAILED, failures));
         }
         Optional<Finding> notShown = findings.stream()
                 .filter(finding -> finding.id().equals(Findings.NOT_SHOWN))
@@ -299,6 +298,37 @@ public final class RoundJudge {
         return uncheckedWork()
                 .map(words -> inconclusive(Findings.WORK_NOT_CHECKED, words))
                 .orElse(new Ruling(Verdict.PASSED, round.evidence()));
+    }
+
+    private String failures() {
+        return Stream.of(Finding.FAILURE, Finding.CAUSE)
+                .flatMap(kind ->
+                        findings.stream().filter(finding -> finding.kind().equals(kind)))
+                .map(Finding::text)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Withdraws the failures that the trouble explains. */
+    private Ruling ruleDespite(Troubles troubles) {
+        CalmRound calm = new CalmRound(round, troubles);
+        RoundJudge ofCalm =
+                new RoundJudge(calm.record, calm.record.jobs().get(round.jobs().indexOf(job)));
+        ofCalm.findFailures();
+        boolean failsByItsFile = releases().anyMatch(ReleaseJudge::failsByItsFile);
+        Map<Boolean, List<Finding>> byStanding = findings.stream()
+                .filter(finding -> finding.kind().equals(Finding.FAILURE))
+                .collect(Collectors.partitioningBy(failure -> failsByItsFile || calm.stands(failure, ofCalm.findings)));
+        if (byStanding.getOrDefault(true, List.of()).isEmpty()) {
+            return excused(Findings.CLUSTER_TROUBLE, Findings.excuse(troubles.words(), failures()));
+        }
+        if (troubles.isTimed()) {
+            findings.removeAll(byStanding.getOrDefault(false, List.of()));
+        }
+        return new Ruling(
+                Verdict.FAILED,
+                failures() + "\nThere was trouble beside the disturbance, which does not explain this: "
+                        + troubles.words() + ".");
     }
 
     /** Words if a group without a service was stopped, and no check has looked at its work. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.TaskLives;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
@@ -19,11 +20,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What has happened to the tasks of a group since a disturbance began, in the order of time. */
 public final class TaskEvents {
     private static final Set<String> CANNOT_START =
             Set.of("Driver Failure", "Setup Failure", "Failed Artifact Download");
+
+    /** No program gives up waiting so soon. */
+    private static final Duration SHORT_LIFE = Duration.ofSeconds(5);
+
+    /** As many as Nomad gives a task by default. */
+    private static final int SHORT_LIVES = 3;
 
     private final Group group;
     private final List<Happened> events = new ArrayList<>();
@@ -117,12 +125,50 @@ public final class TaskEvents {
 
     /** The first task that ended by itself, or could not start. */
     public Optional<Happened> firstEnd() {
+        return events.stream().filter(this::isEnd).findFirst();
+    }
+
+    private boolean isEnd(Happened one) {
+        return CANNOT_START.contains(one.event().type())
+                || one.event().displayMessage().startsWith("Template failed")
+                || VaultLogin.hasFailed(one.event())
+                || (one.isExit() && !one.wasAsked() && !isDone(one));
+    }
+
+    /**
+     * When tasks ended by themselves, could not start, or were restarted for their checks, on the timeline.
+     *
+     * @param zero when that began, by the clock of the events
+     */
+    List<Long> mishaps(Instant zero) {
         return events.stream()
-                .filter(one -> CANNOT_START.contains(one.event().type())
-                        || one.event().displayMessage().startsWith("Template failed")
-                        || VaultLogin.hasFailed(one.event())
-                        || (one.isExit() && !one.wasAsked() && !isDone(one)))
-                .findFirst();
+                .filter(one -> isEnd(one) || TaskLives.isRestartByCheck(one.event()))
+                .flatMap(one -> Stream.ofNullable(one.event().time()))
+                .map(time -> Duration.between(zero, time).toNanos())
+                .toList();
+    }
+
+    /** Whether a task has failed in a way that no time limit of its own explains: again and again at once, or for good at its start. */
+    boolean failsWithoutWaiting() {
+        Map<String, Instant> started = new HashMap<>();
+        Map<String, Integer> shortLives = new HashMap<>();
+        for (Happened one : events) {
+            Instant time = requireNonNullElse(one.event().time(), Instant.EPOCH);
+            String task = one.allocation().name() + " " + one.task();
+            if (one.event().type().equals("Started")) {
+                started.put(task, time);
+            } else if (one.isExit()
+                    && isEnd(one)
+                    && Duration.between(started.getOrDefault(task, Instant.EPOCH), time)
+                                    .compareTo(SHORT_LIFE)
+                            < 0) {
+                shortLives.merge(task, 1, Integer::sum);
+            }
+        }
+        return shortLives.values().stream().anyMatch(times -> times >= SHORT_LIVES)
+                || firstNotRestarted()
+                        .filter(one -> one.event().displayMessage().contains("unrecoverable"))
+                        .isPresent();
     }
 
     /**

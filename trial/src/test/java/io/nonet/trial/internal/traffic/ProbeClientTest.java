@@ -8,7 +8,7 @@ import io.nonet.jobs.testing.LocalRelay;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Polling;
-import io.nonet.trial.internal.disturb.Caller;
+import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.TestingGroups;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -209,7 +209,7 @@ class ProbeClientTest {
         Answered answer = client.request(0);
 
         assertThat(answer.isFailure()).isTrue();
-        assertThat(Caller.isAnswered(answer)).isEqualTo(isAnswer);
+        assertThat(Requests.isAnswered(answer)).isEqualTo(isAnswer);
     }
 
     private Answered ask(String check, MockResponse... answers) throws IOException {

@@ -30,7 +30,7 @@ class ReleaseJudgeTest {
                 saved.impact(),
                 new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(minutes)), Set.of()),
                 saved.evidence(),
-                saved.trouble(),
+                saved.troubles(),
                 saved.check(),
                 saved.traffic(),
                 saved.servicesDown(),

@@ -78,7 +78,7 @@ class RoundJudgeTest {
         "lost-consul-agent.TrialScopeIT.aFaultThatEndsBeforeItsTimeShowsNothing,false"
     })
     void jobsAreUntouchedOnlyIfAFaultHasLastedAndNoTaskNoticedIt(String round, boolean expected) throws IOException {
-        assertThat(RoundJudge.areUntouched(SavedRounds.read(round))).isEqualTo(expected);
+        assertThat(RoundJudge.whatTouched(SavedRounds.read(round)).isEmpty()).isEqualTo(expected);
     }
 
     /** A drain in which each tier looks up the next. The last is single, and down from 9 s to 11 s. One request to the first fails. */
