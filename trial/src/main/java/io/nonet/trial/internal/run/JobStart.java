@@ -6,6 +6,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.ClusterWatch;
@@ -20,12 +21,14 @@ import io.nonet.trial.internal.verdict.TroubledTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,7 @@ final class JobStart implements AutoCloseable {
     private final TrialJobs jobs;
     private final Timeline timeline;
     private final long begin;
+    private final Duration untilControl;
     private volatile @Nullable Relay control;
 
     /**
@@ -52,6 +56,11 @@ final class JobStart implements AutoCloseable {
         this.jobs = jobs;
         this.timeline = cluster.timeline();
         this.begin = timeline.nanos();
+        // A busy host may be why a job misses a short deadline.
+        this.untilControl = jobs.all.stream()
+                .map(job -> new JobTimes(job.spec()).startLimit().dividedBy(2))
+                .filter(half -> !half.isZero())
+                .reduce(SLOW, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Empty once all jobs are healthy. */
@@ -65,7 +74,7 @@ final class JobStart implements AutoCloseable {
     private Optional<Relay.Work> work() {
         Relay relay = control;
         if (relay == null) {
-            if (timeline.since(begin).compareTo(SLOW) < 0) {
+            if (timeline.since(begin).compareTo(untilControl) < 0) {
                 return Optional.empty();
             }
             long asked = timeline.nanos();
