@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 public record ServiceCatalog(Cluster cluster) {
     private static final String SIDECAR = "-sidecar-proxy";
     private static final Duration TO_ANSWER = Duration.ofSeconds(3);
+    private static final Duration TO_ANSWER_SLOWLY = Duration.ofSeconds(20);
 
     /** The names of those that have an instance, in order. */
     public List<String> names() {
@@ -100,27 +102,36 @@ public record ServiceCatalog(Cluster cluster) {
     private <T> T consul(Function<ConsulClient, T> call) {
         return first(
                 cluster.topology().consulServers(),
-                server -> call.apply(cluster.consul(server)
-                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(TO_ANSWER))
+                (server, limit) -> call.apply(cluster.consul(server)
+                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(limit))
                         .with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
         return first(
                 cluster.topology().nomadServers(),
-                server -> call.apply(cluster.nomad(server)
-                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(TO_ANSWER))
+                (server, limit) -> call.apply(cluster.nomad(server)
+                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(limit))
                         .stale()));
     }
 
-    private static <T> T first(List<NodeSpec> servers, Function<NodeSpec, T> call) {
+    /** The answer of the first server that gives one. A short limit passes over those with faults; a slow host needs the long one. */
+    static <T> T first(List<NodeSpec> servers, BiFunction<NodeSpec, Duration, T> call) {
         try {
-            return call.apply(servers.get(0));
+            return first(servers, call, TO_ANSWER);
+        } catch (ClientException e) {
+            return first(servers, call, TO_ANSWER_SLOWLY);
+        }
+    }
+
+    private static <T> T first(List<NodeSpec> servers, BiFunction<NodeSpec, Duration, T> call, Duration limit) {
+        try {
+            return call.apply(servers.get(0), limit);
         } catch (ClientException e) {
             if (servers.size() == 1) {
                 throw e;
             }
-            return first(servers.subList(1, servers.size()), call);
+            return first(servers.subList(1, servers.size()), call, limit);
         }
     }
 }
