@@ -10,6 +10,7 @@ import io.nonet.junit.ScenarioDescription;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.Bugs;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Driver;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class BugCommand extends CliCommand {
         bugs.forEach((name, bug) -> {
             Agent agent = Bugs.agent(name);
             if (names.contains(name) || (all && (versions.isEmpty() || versions.containsKey(agent)))) {
-                topologies.put(name, Topology.nineNodes().withVersion(agent, bug.seenIn()));
+                topologies.put(name, cluster().withVersion(agent, bug.seenIn()));
             }
         });
         versions.forEach((agent, version) -> topologies.replaceAll((name, own) -> own.withVersion(agent, version)));
@@ -90,6 +91,16 @@ public final class BugCommand extends CliCommand {
         });
         new ScenarioSettings().apply(context.workingDirectory(), Optional.empty(), Map.of(), Keep.ON_FAILURE);
         return run(topologies);
+    }
+
+    /** No bug needs a second server or Docker, and without them a launch takes half of the processor time. */
+    private static Topology cluster() {
+        return Topology.builder()
+                .consulServers(1)
+                .nomadServers(1)
+                .nomadClients(3)
+                .drivers(Driver.EXEC, Driver.RAW_EXEC)
+                .build();
     }
 
     private int run(Map<String, Topology> topologies) {
