@@ -8,14 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/findings.md} explains the findings that the code makes. No list has all their ids, so this reads the sources. */
+/** {@code docs/findings.md} explains each finding that the code makes, and a test produces it. No list has all their ids, so this
+ * reads the sources. */
 class FindingsPageTest {
     private static final String ID = "([a-z]+(?:-[a-z]+)*)";
     private static final String HEADING = "(?m)^### `" + ID + "`$";
@@ -41,11 +44,49 @@ class FindingsPageTest {
 
     @Test
     void explainsEachIdOfTheCodeOnce() {
+        assertThat(Stream.concat(matches(HEADING, page), matches(ROW, page)))
+                .containsExactlyInAnyOrderElementsOf(allIds());
+    }
+
+    @Test
+    void eachIdOfTheCodeHasATestThatExpectsIt() throws IOException {
+        Map<String, String> tests = Files.readAllLines(Path.of("src/test/resources/findings-and-tests.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" +", -1))
+                .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+        List<String> files = TestSources.matching(".*/src/test/.*(Test|IT)\\.java");
+
+        assertThat(tests).containsOnlyKeys(allIds());
+        for (Map.Entry<String, String> test : tests.entrySet()) {
+            assertThat(expectations(test.getValue(), files))
+                    .as(test.getValue())
+                    .containsPattern("(\"|\\| |, |failure |cause |note )" + test.getKey() + "[\",\\]\\n]");
+        }
+    }
+
+    /** The source of a test method with its annotations, but without what it expects to be absent; or the pinned verdicts. */
+    private static String expectations(String test, List<String> files) throws IOException {
+        String[] names = test.split("#", -1);
+        String file = files.stream()
+                .filter(path -> path.endsWith("/" + names[0] + ".java"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("There is no class " + names[0]));
+        String method = Stream.of(
+                        Files.readString(TestSources.ROOT.resolve(file)).split("\n    }\n", -1))
+                .filter(text -> text.contains(" void " + names[1] + "("))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("There is no method " + test));
+        assertThat(method).as(test).containsPattern("@(Parameterized)?Test\\b").doesNotContain("@Disabled");
+        return names[0].equals("PinnedVerdictsTest")
+                ? Files.readString(Path.of("../trial/src/test/resources/rounds/verdicts.txt"))
+                : method.replaceAll("doesNotContain\\([^)]*\\)|assertThat\\([^;]*isEmpty\\(\\)", "");
+    }
+
+    private static Set<String> allIds() {
         Set<String> ids = idsGivenTo("failure|cause|note|loss|excused|inconclusive|finding|JobFinding");
         ids.addAll(Accepted.IDS);
         ids.add("inconclusive");
-
-        assertThat(Stream.concat(matches(HEADING, page), matches(ROW, page))).containsExactlyInAnyOrderElementsOf(ids);
+        return ids;
     }
 
     @Test

@@ -61,10 +61,14 @@ class NemesisTest {
 
     @Test
     void noStepHappensBeforeItsTime() {
-        assertThat(run(NESTED).events())
-                .allMatch(event -> event.at().compareTo(event.entry().at()) >= 0)
-                .filteredOn(event -> event.what() == What.HEALED)
+        ScheduleResult result = run(NESTED);
+
+        assertThat(result.events(What.INJECTED)).hasSize(2);
+        assertThat(result.events(What.HEALED))
+                .hasSize(2)
                 .allMatch(event -> event.at().compareTo(event.entry().end()) >= 0);
+        assertThat(result.events())
+                .allMatch(event -> event.at().compareTo(event.entry().at()) >= 0);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.nonet.cli.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.repository.Changes;
@@ -17,17 +18,17 @@ import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.run.TestingResults;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +71,7 @@ class JobFindingsTest {
 
     @Test
     void adviceLeadsToTheAttributeThatItWouldChange() {
-        JobReport report = tried("", Verdict.FAILED, "", failed("rolling-update", "outage", ONE_AT_A_TIME));
+        JobReport report = tried("", Verdict.FAILED, failed("rolling-update", "outage", ONE_AT_A_TIME));
 
         assertThat(report.status()).isEqualTo(Status.FAILED);
         assertThat(report.findings().get(0).place()).isEqualTo(new Place("web.nomad", 4));
@@ -104,14 +105,14 @@ class JobFindingsTest {
     void acceptsAFindingOnlyInItsDisturbance() {
         String accept = "{finding: outage, against: lost-client, reason: One instance.}";
 
-        assertThat(tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"))
+        assertThat(tried(accept, Verdict.FAILED, failed("lost-client", "outage"))
                         .status())
                 .isEqualTo(Status.ACCEPTED);
-        assertThat(tried(accept, Verdict.FAILED, "", failed("lost-client", "writes-lost"))
+        assertThat(tried(accept, Verdict.FAILED, failed("lost-client", "writes-lost"))
                         .status())
                 .isEqualTo(Status.FAILED);
         JobReport both =
-                tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"), failed("killed-task", "outage"));
+                tried(accept, Verdict.FAILED, failed("lost-client", "outage"), failed("killed-task", "outage"));
         assertThat(both.steps().stream().map(both::status)).containsExactly(Status.ACCEPTED, Status.FAILED);
     }
 
@@ -137,30 +138,43 @@ class JobFindingsTest {
 
     @Test
     void anAcceptedFailureDoesNotHideWhatWasNotTried() {
-        JobReport report = tried(
-                "{finding: outage, reason: So.}",
-                Verdict.FAILED,
-                "\nNot tried, since the trial ended before: drained-client.",
-                failed("lost-client", "outage"));
+        String accept = "{finding: outage, reason: So.}";
+        JobTried outage = failed("lost-client", "outage");
 
-        assertThat(report.status()).isEqualTo(Status.INCONCLUSIVE);
+        assertThat(report(accept, TestingResults.endedBefore(List.of(), outage)).status())
+                .isEqualTo(Status.ACCEPTED);
+        assertThat(report(accept, TestingResults.endedBefore(List.of(Disturbance.DRAINED_CLIENT), outage))
+                        .status())
+                .isEqualTo(Status.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, not-started", "UNSUPPORTED, unsupported", "INCONCLUSIVE, inconclusive", "VACUOUS, skipped"})
+    void aTrialWithoutARoundHasOneFinding(Verdict verdict, String id) {
+        assertThat(tried("", verdict).findings()).map(JobFinding::id).containsExactly(id);
+    }
+
+    @Test
+    void aFailedRoundWithoutAFailureOfItsOwnIsStillOne() {
+        JobReport report = tried("", Verdict.FAILED, result("lost-client", Verdict.FAILED, List.of(), List.of()));
+
+        assertThat(report.findings()).map(JobFinding::id).containsExactly("not-survived");
     }
 
     @Test
     void aJobThatNobodyAskedCanBeAcceptedAndABusyHostCannot() {
         String accept = "{finding: [not-checked, outage], reason: So.}";
 
-        assertThat(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("not-checked"))
-                        .status())
+        assertThat(tried(accept, Verdict.INCONCLUSIVE, doubtful("not-checked")).status())
                 .isEqualTo(Status.ACCEPTED);
-        assertThat(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("cluster-trouble"))
+        assertThat(tried(accept, Verdict.INCONCLUSIVE, doubtful("cluster-trouble"))
                         .status())
                 .isEqualTo(Status.INCONCLUSIVE);
     }
 
     @Test
     void whatThisComputerLacksCanBeAccepted() {
-        assertThat(tried("{finding: unsupported, reason: No registry.}", Verdict.UNSUPPORTED, "")
+        assertThat(tried("{finding: unsupported, reason: No registry.}", Verdict.UNSUPPORTED)
                         .status())
                 .isEqualTo(Status.ACCEPTED);
     }
@@ -168,35 +182,34 @@ class JobFindingsTest {
     @ParameterizedTest
     @EnumSource(value = Verdict.class, names = "PASSED", mode = EnumSource.Mode.EXCLUDE)
     void noVerdictButAPassIsWithoutAnOpenFinding(Verdict verdict) {
-        assertThat(tried("", verdict, "").findings()).anyMatch(JobFinding::isOpen);
-        assertThat(tried("", verdict, "", passed("killed-task")).findings()).anyMatch(JobFinding::isOpen);
+        assertThat(tried("", verdict).findings()).anyMatch(JobFinding::isOpen);
+        assertThat(tried("", verdict, passed("killed-task")).findings()).anyMatch(JobFinding::isOpen);
     }
 
     @Test
     void pointsOutAnAcceptedFindingOnlyIfTheRunWouldHaveShownIt() {
         String accept = "{finding: outage, against: lost-client, reason: So.}";
 
-        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("lost-client"))))
-                .containsExactly(new Place("nonet.yaml", 3));
-        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("lost-client")), "--stand-ins"))
+        assertThat(unused(tried(accept, Verdict.PASSED, passed("lost-client"))))
+                .extracting(JobFinding::id, JobFinding::place)
+                .containsExactly(tuple("unused-accept", new Place("nonet.yaml", 3)));
+        assertThat(unused(tried(accept, Verdict.PASSED, passed("lost-client")), "--stand-ins"))
                 .isEmpty();
-        assertThat(unused(tried(accept, Verdict.PASSED, "", passed("killed-task"))))
+        assertThat(unused(tried(accept, Verdict.PASSED, passed("killed-task")))).isEmpty();
+        assertThat(unused(tried(accept, Verdict.PASSED))).isEmpty();
+        assertThat(unused(tried(accept, Verdict.FAILED, failed("lost-client", "outage"))))
                 .isEmpty();
-        assertThat(unused(tried(accept, Verdict.PASSED, ""))).isEmpty();
-        assertThat(unused(tried(accept, Verdict.FAILED, "", failed("lost-client", "outage"))))
-                .isEmpty();
-        assertThat(unused(tried(accept, Verdict.INCONCLUSIVE, "", doubtful("cluster-trouble"))))
+        assertThat(unused(tried(accept, Verdict.INCONCLUSIVE, doubtful("cluster-trouble"))))
                 .isEmpty();
     }
 
-    private List<Place> unused(JobReport report, String... options) {
+    private List<JobFinding> unused(JobReport report, String... options) {
         Repository opened = repository.open(options);
         JobReport told = new UnusedAccepts(opened.file.jobs(), opened.given, Map.of("web", report))
                 .addTo(opened.file.jobs().get(0), line -> new Place("nonet.yaml", line));
         assertThat(told.status()).isEqualTo(report.status());
         return told.findings().stream()
                 .filter(one -> one.kind() == Kind.WARNING)
-                .map(JobFinding::place)
                 .toList();
     }
 
@@ -204,17 +217,19 @@ class JobFindingsTest {
         return findings("").of(List.of(DryRun.refused("web.nomad", message)));
     }
 
-    /** @param more the lines of the reason after those for the disturbances */
-    private JobReport tried(String accept, Verdict verdict, String more, JobTried... results) {
-        String reason = Stream.of(results)
-                .filter(one -> one.verdict() != Verdict.PASSED)
-                .map(one -> "\n  - " + one.disturbance() + ": " + one.reason())
-                .collect(Collectors.joining("", "The result:", more));
+    private JobReport tried(String accept, Verdict verdict, JobTried... results) {
+        String reason = results.length == 0
+                ? "It has ended."
+                : TestingResults.endedBefore(List.of(), results).reason();
+        return report(accept, new TrialResult(verdict, reason, List.of(results), List.of()));
+    }
+
+    private JobReport report(String accept, TrialResult result) {
         TrialOutcome outcome = new TrialOutcome(
-                new TrialResult(verdict, reason, List.of(results), List.of()),
-                new TryOutput.Setting(List.of(), results.length == 0),
+                result,
+                new TryOutput.Setting(List.of(), result.disturbances().isEmpty()),
                 Optional.of(Path.of("runs/one/report.html")),
-                ExitCode.of(verdict),
+                ExitCode.of(result.verdict()),
                 Optional.empty());
         return findings(accept).of(outcome, Duration.ZERO);
     }

@@ -35,6 +35,7 @@ class DependenciesIT {
 
         assertThat(result.disturbances()).as(result.reason()).hasSize(8).allSatisfy(one -> assertThat(one.verdict())
                 .isEqualTo(one.details().orElseThrow().job().equals("naive-web") ? Verdict.FAILED : Verdict.PASSED));
+        assertThat(result.findings("waits-for-dependency")).hasSize(2);
         assertThat(result.findings("dependency"))
                 .hasSize(4)
                 .map(finding -> finding.call().orElseThrow())

@@ -31,7 +31,7 @@ final class RealServers {
 
     /** Builds these images, unless they are up to date. */
     static void build(String... names) throws IOException, InterruptedException {
-        Process script = new ProcessBuilder(Stream.concat(Stream.of("./test-servers"), Stream.of(names))
+        Process script = new ProcessBuilder(Stream.concat(Stream.of("../scenarios/test-servers"), Stream.of(names))
                         .toList())
                 .redirectErrorStream(true)
                 .start();
@@ -40,7 +40,7 @@ final class RealServers {
     }
 
     static JobFile job(String name) {
-        return JobFile.read(Path.of("src/test/resources/servers", name + ".nomad"));
+        return JobFile.read(Path.of("../scenarios/src/test/resources/servers", name + ".nomad"));
     }
 
     /** The job with other text in one place. */
@@ -92,6 +92,16 @@ final class RealServers {
 
     static List<String> ids(JobTried tried) {
         return tried.findings().stream().map(Finding::id).toList();
+    }
+
+    /** The ids of the failures of all results of a trial. */
+    static List<String> failures(TrialResult result) {
+        return result.disturbances().stream()
+                .flatMap(one -> one.findings().stream())
+                .filter(finding -> finding.kind().equals(Finding.FAILURE))
+                .map(Finding::id)
+                .distinct()
+                .toList();
     }
 
     /** What all results of a trial advise to change. */

@@ -80,6 +80,28 @@ class ReleaseIT {
     }
 
     @Test
+    void aRemovedServiceFailsAndADelayHelpsOnlyOnceItRuns(Cluster cluster) {
+        TestingShop shop = TestingShop.job("shop", 2).inGroup("update {\nmax_parallel = 2\n}");
+        JobFile next = changed(shop.file(), "driver = \"raw_exec\"", "driver = \"raw_exec\"\nmeta { version = 2 }");
+        JobFile old = changed(
+                shop.inGroup(
+                                "service {\nname = \"legacy\"\nport = \"http\"\ncheck {\ntype = \"tcp\"\ninterval = \"1s\"\ntimeout = \"1s\"\n}\n}")
+                        .file(),
+                "shutdown_delay = \"2s\"",
+                "");
+
+        TrialResult result = release(cluster, old, next, "release");
+
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
+        assertThat(result.findings("removed-service"))
+                .singleElement()
+                .asString()
+                .contains("legacy");
+        assertThat(ids(result.disturbances().get(0))).contains("stopped-without-delay");
+        assertThat(ids(result.disturbances().get(1))).doesNotContain("removed-service", "stopped-without-delay");
+    }
+
+    @Test
     void theOldVersionComesBackAfterANewOneThatDoesNotStart(Cluster cluster) {
         JobFile old = job("gunicorn-sound");
 

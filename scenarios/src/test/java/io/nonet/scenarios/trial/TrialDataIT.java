@@ -21,8 +21,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What requests alone do not show: data, copies, and what the user's check sees. */
 class TrialDataIT {
@@ -30,10 +28,10 @@ class TrialDataIT {
     static final NonetExtension NONET =
             NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aStoreThatLeavesItsDataBehindFailsAndGetsNoTwin(int count, Cluster cluster) {
-        TrialResult result = Trial.of(job("store", count).file())
+    /** A pinned round has the same with two instances. */
+    @Test
+    void aStoreThatLeavesItsDataBehindFailsAndGetsNoTwin(Cluster cluster) {
+        TrialResult result = Trial.of(job("store", 1).file())
                 .against(DRAINED_CLIENT)
                 .request("GET /write")
                 .run(cluster);

@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A trial does all that it was asked for, or says what it has not done, and then does not pass. */
 class TrialScopeIT {
@@ -64,15 +64,16 @@ class TrialScopeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"`shop/level-0` | key", "key (printf `shop/level-%s` (env `NOMAD_ALLOC_INDEX`))"})
-    void aKeyIsChangedHoweverItsTemplateSpellsIt(String action, Cluster cluster) {
+    @CsvSource({"`shop/level-0` | key, restart", "key (printf `shop/level-%s` (env `NOMAD_ALLOC_INDEX`)), noop"})
+    void aKeyIsChangedHoweverItsTemplateSpellsIt(String action, String changeMode, Cluster cluster) {
         JobFile file = job("web", 2)
                 .inGroup(sleeper("reader", "true", """
                 template {
                   destination = "local/level"
                   splay       = "0s"
-                  data        = "{{ %s }}"
-                }""".formatted(action)))
+                  change_mode = "%s"
+                          data        = "{{ %s }}"
+                }""".formatted(changeMode, action)))
                 .file();
 
         TrialResult result = Trial.of(file.withNeeds(
@@ -82,6 +83,7 @@ class TrialScopeIT {
 
         result.requireSurvived();
         assertThat(result.findings("changed-value")).isNotEmpty();
+        assertThat(result.findings("stale-value")).hasSize(changeMode.equals("noop") ? 1 : 0);
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -67,6 +68,8 @@ class VaultIT {
                 .extracting(JobTried::verdict)
                 .containsExactly(Verdict.PASSED, Verdict.PASSED, Verdict.FAILED, Verdict.PASSED);
         assertThat(result.findings("template-gave-up")).hasSize(1);
+        assertThat(result.findings("no-token")).hasSize(2);
+        assertThat(result.findings("short-timers")).hasSize(2);
         assertThat(cluster.timeline().snapshot().values(Observation.class))
                 .noneMatch(seen -> seen.toString().matches("(?s).*(hunter|a-token-of).*"));
         assertThat(cluster.nomad(cluster.topology().nomadClients().get(0))
@@ -89,6 +92,20 @@ class VaultIT {
                 .extracting(JobTried::verdict)
                 .containsExactly(Verdict.FAILED, Verdict.FAILED);
         assertThat(result.findings("template-restart")).isNotEmpty();
+    }
+
+    @Test
+    void anUpdateThatNomadGivesUpWhileVaultIsSealedIsNoFailure(Cluster cluster) {
+        JobFile impatient = RealServers.changed(
+                secretive(SECRETS), "update {", "update {\nhealthy_deadline = \"20s\"\nprogress_deadline = \"21s\"");
+
+        TrialResult result = Trial.of(impatient)
+                .against(Disturbance.SEALED_VAULT_UPDATE)
+                .hold(Duration.ofSeconds(35))
+                .run(cluster);
+
+        assertThat(result.findings("failed-update")).as(result.reason()).hasSize(1);
+        assertThat(result.findings("stuck-update")).isEmpty();
     }
 
     @Test

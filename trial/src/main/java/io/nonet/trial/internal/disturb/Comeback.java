@@ -124,7 +124,7 @@ public final class Comeback {
     }
 
     /** @param noRoom why Nomad cannot place the group; empty if the group asks not to be replaced */
-    private static Finding notMoved(Group group, long placed, Away away, Optional<String> noRoom) {
+    static Finding notMoved(Group group, long placed, Away away, Optional<String> noRoom) {
         String meanwhile = (placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count() + " instances")
                 + " for as long as " + away.name() + " is away.";
         return noRoom.map(reason -> Findings.note(

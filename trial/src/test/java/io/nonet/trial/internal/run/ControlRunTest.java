@@ -43,7 +43,7 @@ class ControlRunTest {
         assertThat(judged.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(judged.reason()).contains(VERSIONS, "no answer", "requests failed");
         assertThat(judged.advice()).isEmpty();
-        assertThat(judged.findings()).extracting(Finding::id).containsExactly(ControlRun.FAILED);
+        assertThat(judged.findings()).extracting(Finding::id).containsExactly("control-failed");
     }
 
     @Test

@@ -28,6 +28,7 @@ class CausesTest {
             Restart Signaled=Template with change_mode restart re-rendered;Terminated=0 | | template-restart
             Restart Signaled=healthcheck: check "up" unhealthy;Terminated=0             | | check-restart
             Terminated=Exit Code: 1                       | bind: Address already in use  | port-taken
+            Terminated=OOM Killed                                                       | | out-of-memory
             Driver Failure=port is already allocated                                    | | port-taken
             Signaling=Template re-rendered;Terminated=Signal: 1                         | | task-ended
             Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
@@ -76,7 +77,11 @@ class CausesTest {
     private static Allocation allocation(String events) {
         List<Event> all = Stream.of(events.split(";", -1))
                 .map(event -> event.split("=", 2))
-                .map(parts -> new Event(parts[0], null, parts[1], Map.of("signal", parts[1])))
+                .map(parts -> new Event(
+                        parts[0],
+                        null,
+                        parts[1],
+                        Map.of("signal", parts[1], "oom_killed", String.valueOf(parts[1].equals("OOM Killed")))))
                 .toList();
         return TestingJob.allocation(
                 "a", "g", "client", "running", Map.of("main", new TaskState("running", false, 0, null, null, all)));

@@ -5,6 +5,7 @@ import static io.nonet.trial.internal.verdict.TestingDisks.disk;
 import static io.nonet.trial.internal.verdict.TestingDisks.replaced;
 import static io.nonet.trial.internal.verdict.TestingDisks.volume;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.round.Disk;
@@ -86,6 +87,16 @@ class DataLossTest {
                 replaced(container("old"), container("old", "/app/x1 code"), container("new", "/app/x2 code")));
 
         assertThat(loss.outcomes()).isEmpty();
+    }
+
+    @Test
+    void aLostLogIsOnlyNoted() {
+        DataLoss loss = DataLoss.of(
+                replaced(container("old"), container("old", "/app/requests.log ab OPEN LOG"), container("new")));
+
+        assertThat(loss.findings(GROUP, false))
+                .extracting(Finding::kind, Finding::id)
+                .containsExactly(tuple(Finding.NOTE, "other-files"));
     }
 
     @Test

@@ -2,8 +2,11 @@ package io.nonet.trial.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
@@ -22,6 +25,7 @@ import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.SavedRounds;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
+import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.Trait;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,6 +85,50 @@ class RoundJudgeTest {
         assertThat(RoundJudge.whatTouched(SavedRounds.read(round)).isEmpty()).isEqualTo(expected);
     }
 
+    @Test
+    void anInstanceThatIsReplacedThoughNoTaskWasHitIsAFailure() {
+        JobTried verdict = afterLostLeader(List.of("a"), List.of("b"));
+
+        assertThat(verdict.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(verdict.findings()).map(Finding::id).containsExactly("replaced");
+    }
+
+    @Test
+    void twoAllocationsOfOneNameAreOnlyNoted() {
+        assertThat(afterLostLeader(List.of("a", "b"), List.of("a", "b")).findings())
+                .filteredOn(finding -> finding.id().equals("duplicate-name"))
+                .map(Finding::kind)
+                .containsExactly(Finding.NOTE);
+        assertThat(afterLostLeader(List.of("a"), List.of("a")).findings())
+                .map(Finding::id)
+                .doesNotContain("duplicate-name", "replaced");
+    }
+
+    /** Takes the ids of the allocations, which all have one name. */
+    private static JobTried afterLostLeader(List<String> before, List<String> after) {
+        Group group = TestingGroups.group("'Tasks':[{'Name':'main'}]");
+        GroupRecord seen = new GroupRecord(
+                group,
+                Optional.empty(),
+                false,
+                running(before),
+                running(after),
+                running(after),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                new DiskRecord(Map.of(), List.of(), false, Optional.empty()));
+        return RoundJudge.verdicts(round(Impact.of(Kind.INDIRECT), List.of(), List.of(seen)))
+                .get(0);
+    }
+
+    private static List<Allocation> running(List<String> ids) {
+        return ids.stream()
+                .map(id -> TestingJob.allocation(id.repeat(8), "g", "running", "running"))
+                .toList();
+    }
+
     /** A drain in which each tier looks up the next. The last is single, and down from 9 s to 11 s. One request to the first fails. */
     private static RoundRecord chain(int depth, int failedAt) {
         JobModel job = JobModel.of(TestingJob.job(IntStream.rangeClosed(0, depth)
@@ -116,13 +164,8 @@ class RoundJudgeTest {
                 .toList();
         ServiceProbe probe =
                 ServiceProbe.ofChecks(List.of(groups.get(0).group())).get(0);
-        return new RoundRecord(
-                "drained-client",
+        return round(
                 Impact.of(Kind.GRACEFUL, Trait.DRAINS),
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of()),
-                "drained",
-                Optional.empty(),
-                Optional.empty(),
                 List.of(new RoundRecord.Traffic(
                         new Requests(probe, requests, 0, 60 * SECOND),
                         Optional.empty(),
@@ -130,9 +173,21 @@ class RoundJudgeTest {
                         Optional.empty(),
                         Optional.empty(),
                         false)),
+                groups);
+    }
+
+    private static RoundRecord round(Impact impact, List<RoundRecord.Traffic> traffic, List<GroupRecord> groups) {
+        return new RoundRecord(
+                "made-up",
+                impact,
+                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of()),
+                "it happened",
+                Optional.empty(),
+                Optional.empty(),
+                traffic,
                 Map.of(),
                 List.of(new JobRecord(
-                        job.id(),
+                        groups.get(0).group().job(),
                         "shop.nomad",
                         Substitutes.NONE,
                         List.of(),
