@@ -37,9 +37,10 @@
         <module>jobs</module>
         <module>trial</module>
         <module>scenarios</module>
-        <module>examples</module>
         <module>cli</module>
         <module>bench</module>
+        <module>cluster-tests</module>
+        <module>examples</module>
     </modules>
 
     <properties>
@@ -47,14 +48,16 @@
         <maven.compiler.release>17</maven.compiler.release>
         <!-- If true, skips all checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -->
         <skipChecks>false</skipChecks>
-        <!-- If true, skips the scenarios, for computers without a container engine. -->
+        <!-- If true, skips all tests that need containers, for computers without a container engine. -->
         <skipScenarios>false</skipScenarios>
-        <!-- If true, skips the tests on containers that stand in for droplets. -->
-        <skipDropletContainers>${skipScenarios}</skipDropletContainers>
-        <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, SurvivalScenario, TrialIT, DropletCommandsIT</clusterTests>
-        <!-- If true, a module fails if none of its tests on containers has run. -->
-        <allClusterTests>false</allClusterTests>
+        <!-- A module that runs tests on containers sets this to skipScenarios. -->
+        <skipClusterTests>true</skipClusterTests>
+        <!-- Ryuk is an image that has to be pulled. Without it, clusters are removed when the run ends or is interrupted, and by
+             "nonet sweep" after a kill -9. If the image is available, enable Ryuk with -Dryuk.disabled=false. -->
+        <ryuk.disabled>true</ryuk.disabled>
+        <!-- The start time of this build, in the format with which the names of runs begin. -->
+        <maven.build.timestamp.format>yyyyMMdd'T'HHmmss.SSS'Z'</maven.build.timestamp.format>
+        <runs.since>${maven.build.timestamp}</runs.since>
         <!-- For the JVMs that run tests. Most of them end before the optimizing compiler pays off: it took 60 % of their processor
              time. .mvn/jvm.config turns it off for Maven, too, which then compiles with half of the processor time. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
@@ -471,20 +474,14 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
-                        <!-- Tests on containers mostly wait, so two can run at once. -->
-                        <forkCount>2</forkCount>
                         <environmentVariables>
                             <!-- scenarios/test-envoy makes it. -->
                             <NONET_ENVOY_IMAGE>nonet/test-envoy:1.36.2</NONET_ENVOY_IMAGE>
+                            <TESTCONTAINERS_RYUK_DISABLED>${ryuk.disabled}</TESTCONTAINERS_RYUK_DISABLED>
                         </environmentVariables>
-                        <includes>
-                            <include>${clusterTests}</include>
-                        </includes>
-                        <!-- Scenarios are in the main artifact. Test classes with such a name are only samples. -->
-                        <excludes>
-                            <exclude>*Scenario</exclude>
-                        </excludes>
-                        <failIfNoTests>${allClusterTests}</failIfNoTests>
+                        <systemPropertyVariables>
+                            <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
+                        </systemPropertyVariables>
                         <trimStackTrace>false</trimStackTrace>
                     </configuration>
                 </plugin>
@@ -580,6 +577,30 @@
                                     <arg line="-v kept=^NONET_(CACHE|OFFICIAL|.*_URL|UP_OPTIONS|ENVOY_IMAGE)$" />
                                     <arg value="${listVariables}" />
                                 </exec>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- Makes the reports after all test JVMs have ended, since they write to the same folder. This
+                             must come before Failsafe's goal "verify", which stops the build if a test has failed. -->
+                        <id>reports</id>
+                        <phase>post-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${skipClusterTests}</skip>
+                            <target>
+                                <property name="runs" value="${maven.multiModuleProjectDirectory}/runs" />
+                                <java classname="io.nonet.reports.RunIndex" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                                    <arg value="${runs}" />
+                                    <arg value="${runs.since}" />
+                                    <arg value="mvn verify" />
+                                </java>
+                                <condition property="outcome" value="report: ${runs}/index.html" else="no report, since there was no run">
+                                    <available file="${runs}/index.html" />
+                                </condition>
+                                <echo level="info" message="${outcome}" />
                             </target>
                         </configuration>
                     </execution>
@@ -734,38 +755,6 @@
                     </plugin>
                 </plugins>
             </build>
-        </profile>
-        <profile>
-            <!-- Both tiers: every test. -->
-            <id>all</id>
-            <properties>
-                <clusterTests>*Scenario, *IT</clusterTests>
-                <allClusterTests>true</allClusterTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- -Dit.test selects scenarios, which do not include the tests on droplets. -->
-            <id>some-scenarios-without-droplets</id>
-            <activation>
-                <property>
-                    <name>it.test</name>
-                </property>
-            </activation>
-            <properties>
-                <skipDropletContainers>true</skipDropletContainers>
-            </properties>
-        </profile>
-        <profile>
-            <id>a-group-without-droplets</id>
-            <activation>
-                <property>
-                    <name>groups</name>
-                </property>
-            </activation>
-            <properties>
-                <clusterTests>*Scenario, *IT</clusterTests>
-                <skipDropletContainers>true</skipDropletContainers>
-            </properties>
         </profile>
         <profile>
             <!-- Tests on the real DigitalOcean instead of containers: see cli/pom.xml. -->

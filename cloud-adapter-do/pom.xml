@@ -120,30 +120,15 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>fake</id>
+                        <!-- The tests of the command need the fake, and the module cluster-tests runs those that need containers. -->
+                        <id>tests</id>
                         <goals>
                             <goal>test-jar</goal>
                         </goals>
                         <configuration>
-                            <includes>
-                                <include>io/nonet/digitalocean/fake/**</include>
-                            </includes>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>containers</id>
-                        <goals>
-                            <goal>integration-test</goal>
-                            <goal>verify</goal>
-                        </goals>
-                        <configuration>
-                            <skipITs>${skipDropletContainers}</skipITs>
+                            <excludes>
+                                <exclude>junit-platform.properties</exclude>
+                            </excludes>
                         </configuration>
                     </execution>
                 </executions>

@@ -37,7 +37,7 @@ class DropletCommandsIT {
             assertThat(calls).as("calls of a refused up and of an up").isLessThanOrEqualTo(60);
             life.isSeen();
             life.isBrokenAndMended();
-            life.passesScenarios("leader-election: 4 passed", "partition: 6 passed");
+            life.passesScenarios("leader-election: 4 passed");
             life.refusesScenarioWithContainers();
             calls = fake.served().size();
             life.isRemoved();

@@ -8,7 +8,7 @@ import java.time.Clock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs jobs on nine droplets, which are containers, one of them after a power cut. {@link DropletCommandsIT} runs at the same time. */
+/** Runs jobs on nine droplets, which are containers, one of them after a power cut. */
 class DropletJobsIT {
     @TempDir
     private Path folder;

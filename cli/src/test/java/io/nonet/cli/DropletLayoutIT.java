@@ -22,7 +22,7 @@ class DropletLayoutIT {
     private Path folder;
 
     @Test
-    void threeDropletsPassAnElectionAPartitionAndADrain() throws Exception {
+    void threeDropletsPassAPartitionAndADrain() throws Exception {
         Clock clock = Clock.systemUTC();
         try (ContainerDroplets hardware = ContainerDroplets.start(
                         "three-" + ProcessHandle.current().pid(), clock);
@@ -43,7 +43,7 @@ class DropletLayoutIT {
                                             + " node-1 -- curl -sS http://nomad.service.consul:4646/v1/status/leader")
                             .text())
                     .contains(":4647");
-            life.passesScenarios("leader-election: 4 passed", "partition: 6 passed");
+            life.passesScenarios("partition: 6 passed");
             life.triesAJob();
             life.isRemoved();
 

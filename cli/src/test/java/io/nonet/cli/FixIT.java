@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,15 +55,7 @@ class FixIT {
                 folder,
                 "try jobs/cache.nomad --stand-ins --layout three --against killed-task --max-outage 10s --fix --write --json"
                         .split(" ", -1));
-        try {
-            assertThat(command.process().waitFor(10, TimeUnit.MINUTES))
-                    .as("it has ended")
-                    .isTrue();
-        } finally {
-            command.end();
-        }
-
-        assertThat(command.exitCode()).as(command.said()).isEqualTo(ExitCode.OK);
+        command.requireExit(ExitCode.OK, Duration.ofMinutes(10));
         assertThat(file).hasContent(JOB.replace("12s", "1s"));
         JsonNode json = new ObjectMapper().readTree(command.output().toFile());
         assertThat(json.at("/fix/before/result").asText()).isEqualTo("not survived");

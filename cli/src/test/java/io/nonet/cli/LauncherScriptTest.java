@@ -55,7 +55,7 @@ class LauncherScriptTest {
         Files.createFile(folder.resolve("pom.xml"));
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
-        scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
+        scripts.script("cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
         scripts.standIn("javac", "echo javac 17.0.15\n");
         scripts.standIn("mvn", MAVEN);
         scripts.standIn("java", JAVA);
@@ -168,7 +168,8 @@ class LauncherScriptTest {
     void verifyAllNeedsAllImages() throws Exception {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify", "--all", "-DskipChecks")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --all", "mvn -B verify -Pall -DskipChecks");
+        assertThat(scripts.calls())
+                .containsExactly("image --check --all", "images of tests", "mvn -B verify -Pall -DskipChecks");
     }
 
     @Test
@@ -195,7 +196,7 @@ class LauncherScriptTest {
     @Test
     void verifyRefusesATestThatDoesNotExist() throws Exception {
         scripts.script("cli/src/FaultsIT.java", "");
-        assertThat(nonet("verify", "-DclusterTests=FaultsIT,FaultIT")).isEqualTo(ExitCode.USAGE);
+        assertThat(nonet("verify", "-DclusterTests=FaultsIT#one,FaultIT")).isEqualTo(ExitCode.USAGE);
         assertThat(scripts.said()).contains("'FaultIT'");
         assertThat(scripts.calls()).isEmpty();
     }

@@ -4,21 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The scenarios of an election, a partition and a drain on each layout but the default one, and with ACLs. */
+/** The scenarios of an election, a partition and a drain on each layout but the default one, and with ACLs. {@link DropletLayoutIT}
+ * has the partition of the layout {@code three}. */
 class LayoutsIT {
     @TempDir
     private Path folder;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --layout three --acl --plain-api | leader-election: 4 passed, partition: 6 passed, node-drain: 7 passed
+            --layout three --acl --plain-api | leader-election: 4 passed, node-drain: 7 passed
             --layout single                  | leader-election: 2 passed, partition: 4 passed
             --no-consul                      | leader-election: 2 passed, partition: 3 passed, node-drain: 1 passed
             """)
@@ -29,15 +30,7 @@ class LayoutsIT {
         words.addAll(List.of(options.split(" ", -1)));
 
         TestingCommand command = TestingCommand.start(folder, words.toArray(String[]::new));
-        try {
-            assertThat(command.process().waitFor(20, TimeUnit.MINUTES))
-                    .as("it has ended")
-                    .isTrue();
-        } finally {
-            command.end();
-        }
-
-        assertThat(command.exitCode()).as(command.said()).isEqualTo(ExitCode.OK);
+        command.requireExit(ExitCode.OK, Duration.ofMinutes(20));
         assertThat(command.output()).content().contains(expected);
     }
 }

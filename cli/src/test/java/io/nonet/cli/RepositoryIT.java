@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,9 +11,9 @@ import io.nonet.cli.command.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,45 @@ class RepositoryIT {
         assertThat(launchesOfRuns()).containsExactlyInAnyOrder(true, false, false, true);
     }
 
+    /** A check inherits the command's environment, and can read the repository's files. */
+    @Test
+    void aCheckThatPrintsTheSecretOfAnotherJobDoesNotGiveItAway() throws Exception {
+        String secret = "hunter2-of-another-job";
+        Files.writeString(folder.resolve("password"), secret);
+        Files.writeString(folder.resolve("sleeper.nomad"), """
+                job "sleeper" {
+                  update { min_healthy_time = "1s" }
+                  task "sleep" {
+                    driver = "raw_exec"
+                    restart { delay = "1s" }
+                    config {
+                      command = "sleep"
+                      args    = ["9999"]
+                    }
+                  }
+                }
+                """);
+        Files.writeString(folder.resolve("nonet.yaml"), """
+                layout: single
+                jobs:
+                  checked:
+                    files: sleeper.nomad
+                    against: killed-task
+                    check: '[ $NONET_PHASE = before ] || { echo "no $((6 * 7)) for $(cat password)"; exit 1; }'
+                  other: {files: sleeper.nomad, secret: {kv/a/b: {file: password}}}
+                """);
+
+        Path output =
+                run(ExitCode.FAILED, "try", "checked", "--sarif", "a.sarif", "--junit", "a.xml", "--markdown", "a.md");
+
+        assertThat(output).content().contains("no 42 for");
+        try (Stream<Path> files = Files.find(folder, Integer.MAX_VALUE, (any, file) -> file.isRegularFile())) {
+            assertThat(files.filter(file -> !file.endsWith("password")))
+                    .anyMatch(file -> file.endsWith("run.json"))
+                    .allSatisfy(file -> assertThat(file).content(ISO_8859_1).doesNotContain(secret));
+        }
+    }
+
     /** Whether each run has launched its cluster. */
     private List<Boolean> launchesOfRuns() throws IOException {
         try (Stream<Path> files = Files.find(folder.resolve("runs"), 2, (file, any) -> file.endsWith("run.json"))) {
@@ -123,16 +163,7 @@ class RepositoryIT {
     /** Returns the file with its output. */
     private Path run(int exitCode, String... arguments) throws IOException, InterruptedException {
         TestingCommand command = TestingCommand.start(folder, arguments);
-        try {
-            assertThat(command.process().waitFor(10, TimeUnit.MINUTES))
-                    .as("it has ended")
-                    .isTrue();
-        } finally {
-            command.end();
-        }
-        assertThat(command.exitCode())
-                .as(command.said() + Files.readString(command.output()))
-                .isEqualTo(exitCode);
+        command.requireExit(exitCode, Duration.ofMinutes(10));
         return command.output();
     }
 

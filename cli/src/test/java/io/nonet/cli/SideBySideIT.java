@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code nonet try} on several clusters at once. */
+@Tag("alone")
 class SideBySideIT {
     /** Both instances are behind one Consul agent, and are updated at once. */
     private static final String JOB = """

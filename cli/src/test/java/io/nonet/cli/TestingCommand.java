@@ -22,6 +22,7 @@ record TestingCommand(Process process, Path output, Path errors) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-jar",
                 System.getProperty("nonet.jar")));
         command.addAll(List.of(arguments));
@@ -60,6 +61,19 @@ record TestingCommand(Process process, Path output, Path errors) {
                 .as(said())
                 .isTrue();
         return process.exitValue();
+    }
+
+    /** Waits until the command has ended by itself, and fails unless it has this exit code. Stops it after the limit. */
+    void requireExit(int expected, Duration limit) throws InterruptedException {
+        boolean hasEnded;
+        try {
+            hasEnded = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            end();
+        }
+        String printed = said() + read(output);
+        assertThat(hasEnded).as("it has ended: %s", printed).isTrue();
+        assertThat(process.exitValue()).as("the exit code after: %s", printed).isEqualTo(expected);
     }
 
     /** What the command has printed on standard error. */

@@ -1,11 +1,9 @@
 package io.nonet.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.nonet.cli.command.ExitCode;
 import io.nonet.scenarios.bugs.Bugs;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,12 +29,6 @@ class TrackRecordIT {
     }
 
     private void requireExitCode(int expected, String... words) throws Exception {
-        TestingCommand command = TestingCommand.start(folder, words);
-        try {
-            command.process().waitFor(10, TimeUnit.MINUTES);
-        } finally {
-            command.end();
-        }
-        assertThat(command.exitCode()).as(command.said()).isEqualTo(expected);
+        TestingCommand.start(folder, words).requireExit(expected, Duration.ofMinutes(10));
     }
 }

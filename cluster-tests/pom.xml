@@ -1,0 +1,205 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.nonet</groupId>
+        <artifactId>nonet-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+    <artifactId>nonet-cluster-tests</artifactId>
+    <packaging>pom</packaging>
+    <name>Nonet tests on containers</name>
+    <description>Runs the scenarios, and the classes of all modules that are named …IT, in lanes side by side.</description>
+
+    <properties>
+        <!-- The classes to run. These are the first tier; the profile "all" has all. -->
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, DropletCommandsIT, TryIT, FixIT, RepositoryIT, TrialIT</clusterTests>
+        <!-- How many classes run at once. They mostly wait; docs/figures.md says what two cores bear. -->
+        <lanes>3</lanes>
+        <skipClusterTests>${skipScenarios}</skipClusterTests>
+        <skipTestsAlone>${skipClusterTests}</skipTestsAlone>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-cli</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-cli</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-scenarios</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-scenarios</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-cloud-adapter-do</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <!-- A test-jar brings no dependencies, so here are those that these tests have. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-harness-core</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-topology</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.testcontainers</groupId>
+            <artifactId>testcontainers-junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Only for the order: no compiler takes the processors from a cluster. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-bench</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Failsafe takes the order from its own statistics, so this writes them. -->
+                        <id>longest-first</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <exec executable="awk" output="${project.basedir}/.surefire-durations" failonerror="true">
+                                    <arg value='{ print "1," $1 "000," $2 ",all" }' />
+                                    <arg file="durations.tsv" />
+                                </exec>
+                                <delete dir="${project.build.directory}/failsafe-reports" />
+                                <!-- Without this folder, the goal "verify" says that there are no tests. -->
+                                <mkdir dir="${project.build.testOutputDirectory}" />
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <dependenciesToScan>
+                        <dependency>io.nonet:nonet-scenarios</dependency>
+                        <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
+                        <dependency>io.nonet:nonet-cli:test-jar</dependency>
+                    </dependenciesToScan>
+                    <!-- LiveDropletsIT needs the real DigitalOcean. -->
+                    <test>${clusterTests}, !LiveDropletsIT</test>
+                    <!-- A class gets a JVM and clusters of its own, so it does the same in every selection of tests. -->
+                    <reuseForks>false</reuseForks>
+                    <runOrder>balanced</runOrder>
+                    <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
+                    <systemPropertyVariables>
+                        <nonet.jar>${maven.multiModuleProjectDirectory}/cli/target/nonet.jar</nonet.jar>
+                        <nonet.repeat>./nonet verify -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
+                    </systemPropertyVariables>
+                </configuration>
+                <executions>
+                    <execution>
+                        <!-- Tests with this tag launch several clusters at once, which fills two cores. -->
+                        <id>alone</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipTestsAlone}</skipITs>
+                            <groups>alone</groups>
+                            <forkCount>1</forkCount>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>lanes</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipClusterTests}</skipITs>
+                            <excludedGroups>alone</excludedGroups>
+                            <forkCount>${lanes}</forkCount>
+                            <failIfNoTests>true</failIfNoTests>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <!-- Both tiers: every test. -->
+            <id>all</id>
+            <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
+            </properties>
+        </profile>
+        <profile>
+            <id>some-groups-only</id>
+            <activation>
+                <property>
+                    <name>groups</name>
+                </property>
+            </activation>
+            <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
+                <skipTestsAlone>true</skipTestsAlone>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The module scenarios runs these. -->
+            <id>some-scenarios-only</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <skipClusterTests>true</skipClusterTests>
+            </properties>
+        </profile>
+    </profiles>
+</project>
