@@ -1,0 +1,84 @@
+package io.nonet.cli;
+
+import static io.nonet.cli.TestSources.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Maven and the shell pass over a name that matches nothing, so a new or renamed test could drop out of these lists unnoticed. */
+class ClusterTestsTest {
+    @Test
+    void theFirstTierNamesOnlyTestsThatExist() throws IOException {
+        List<String> named = Pattern.compile("<clusterTests>([^*<]+)<")
+                .matcher(Files.readString(ROOT.resolve("cluster-tests/pom.xml")))
+                .results()
+                .flatMap(list -> Stream.of(list.group(1).split(", ", -1)))
+                .toList();
+
+        assertThat(named)
+                .isNotEmpty()
+                .isSubsetOf(classes().stream()
+                        .map(name -> name.replaceFirst(".*\\.", ""))
+                        .toList());
+    }
+
+    @Test
+    void eachTestHasADuration() throws IOException {
+        assertThat(Files.readAllLines(ROOT.resolve("cluster-tests/durations.tsv")))
+                .allMatch(line -> line.matches("\\d+\t\\S+"))
+                .map(line -> line.split("\t", -1)[1])
+                .containsExactlyInAnyOrderElementsOf(classes());
+    }
+
+    @Test
+    void allTestsAreInModulesThatAreScanned() throws IOException {
+        String pom = Files.readString(ROOT.resolve("cluster-tests/pom.xml"));
+
+        assertThat(TestSources.onContainers())
+                .isNotEmpty()
+                .allMatch(file -> pom.contains("<dependency>io.nonet:nonet-" + file.substring(0, file.indexOf('/'))));
+    }
+
+    @Test
+    void eachPatternOfCiMatchesATest() throws IOException {
+        List<String> tests = new ArrayList<>(List.of("hosts/newcomer", "hosts/debian", "examples/own-job-test", "-"));
+        classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
+
+        assertThat(rules().stream().flatMap(rule -> rule.stream().skip(1)))
+                .isNotEmpty()
+                .allMatch(pattern -> tests.stream().anyMatch(test -> matches(pattern, test)));
+    }
+
+    @Test
+    void ciHasARuleForEachSourceAndASourceForEachRuleOfAModule() throws IOException {
+        List<String> files = TestSources.matching(".*");
+        List<String> paths = rules().stream().map(rule -> rule.get(0)).toList();
+
+        assertThat(files).allMatch(file -> paths.stream().anyMatch(path -> matches(path, file)));
+        assertThat(paths)
+                .filteredOn(path -> path.matches("[\\w-]+/(\\*/|src/).*"))
+                .isNotEmpty()
+                .allMatch(path -> files.stream().anyMatch(file -> matches(path, file)));
+    }
+
+    private static List<String> classes() throws IOException {
+        return TestSources.onContainers().stream().map(TestSources::className).toList();
+    }
+
+    private static List<List<String>> rules() throws IOException {
+        return Files.readAllLines(ROOT.resolve(".ci/affected")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> List.of(line.split(" +", -1)))
+                .toList();
+    }
+
+    private static boolean matches(String pattern, String text) {
+        return text.matches(pattern.replace(".", "\\.").replace("*", ".*"));
+    }
+}
