@@ -37,10 +37,9 @@
         <module>jobs</module>
         <module>trial</module>
         <module>scenarios</module>
+        <module>examples</module>
         <module>cli</module>
         <module>bench</module>
-        <module>cluster-tests</module>
-        <module>examples</module>
     </modules>
 
     <properties>
@@ -48,13 +47,16 @@
         <maven.compiler.release>17</maven.compiler.release>
         <!-- If true, skips all checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -->
         <skipChecks>false</skipChecks>
-        <!-- If true, skips all tests that need containers, for computers without a container engine. -->
+        <!-- If true, skips the scenarios, for computers without a container engine. -->
         <skipScenarios>false</skipScenarios>
-        <!-- A module that runs tests on containers sets this to skipScenarios. -->
-        <skipClusterTests>true</skipClusterTests>
-        <!-- Ryuk is an image that has to be pulled. Without it, clusters are removed when the run ends or is interrupted, and by
-             "nonet sweep" after a kill -9. If the image is available, enable Ryuk with -Dryuk.disabled=false. -->
-        <ryuk.disabled>true</ryuk.disabled>
+        <!-- If true, skips the tests on containers that stand in for droplets. -->
+        <skipDropletContainers>${skipScenarios}</skipDropletContainers>
+        <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, DropletCommandsIT, TryIT, FixIT, RepositoryIT, TrialIT</clusterTests>
+        <!-- If true, a module fails if none of its tests on containers has run. -->
+        <allClusterTests>false</allClusterTests>
+        <!-- False in the module that runs the scenarios, which makes their reports afterwards. -->
+        <skipRunIndex>true</skipRunIndex>
         <!-- The start time of this build, in the format with which the names of runs begin. -->
         <maven.build.timestamp.format>yyyyMMdd'T'HHmmss.SSS'Z'</maven.build.timestamp.format>
         <runs.since>${maven.build.timestamp}</runs.since>
@@ -474,14 +476,20 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
+                        <!-- Tests on containers mostly wait, so two can run at once. -->
+                        <forkCount>2</forkCount>
                         <environmentVariables>
                             <!-- scenarios/test-envoy makes it. -->
                             <NONET_ENVOY_IMAGE>nonet/test-envoy:1.36.2</NONET_ENVOY_IMAGE>
-                            <TESTCONTAINERS_RYUK_DISABLED>${ryuk.disabled}</TESTCONTAINERS_RYUK_DISABLED>
                         </environmentVariables>
-                        <systemPropertyVariables>
-                            <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
-                        </systemPropertyVariables>
+                        <includes>
+                            <include>${clusterTests}</include>
+                        </includes>
+                        <!-- Scenarios are in the main artifact. Test classes with such a name are only samples. -->
+                        <excludes>
+                            <exclude>*Scenario</exclude>
+                        </excludes>
+                        <failIfNoTests>${allClusterTests}</failIfNoTests>
                         <trimStackTrace>false</trimStackTrace>
                     </configuration>
                 </plugin>
@@ -582,14 +590,14 @@
                     </execution>
                     <execution>
                         <!-- Makes the reports after all test JVMs have ended, since they write to the same folder. This
-                             must come before Failsafe's goal "verify", which stops the build if a test has failed. -->
+                             must come before failsafe's goal "verify", which stops the build if a scenario has failed. -->
                         <id>reports</id>
                         <phase>post-integration-test</phase>
                         <goals>
                             <goal>run</goal>
                         </goals>
                         <configuration>
-                            <skip>${skipClusterTests}</skip>
+                            <skip>${skipRunIndex}</skip>
                             <target>
                                 <property name="runs" value="${maven.multiModuleProjectDirectory}/runs" />
                                 <java classname="io.nonet.reports.RunIndex" classpathref="maven.test.classpath" fork="true" failonerror="true">
@@ -755,6 +763,63 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- Both tiers: every test. -->
+            <id>all</id>
+            <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
+                <allClusterTests>true</allClusterTests>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Runs the tests on containers of all modules from one queue, in the module cluster-tests, and not each in its own
+                 module. ./nonet verify chooses this. -->
+            <id>lanes</id>
+            <modules>
+                <module>cluster-tests</module>
+            </modules>
+            <properties>
+                <!-- How many classes run at once. They mostly wait; docs/figures.md says what two cores bear. -->
+                <lanes>3</lanes>
+            </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-failsafe-plugin</artifactId>
+                            <configuration>
+                                <skip>true</skip>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
+        <profile>
+            <!-- -Dit.test selects scenarios, which do not include the tests on droplets. -->
+            <id>some-scenarios-without-droplets</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <skipDropletContainers>true</skipDropletContainers>
+            </properties>
+        </profile>
+        <profile>
+            <id>a-group-without-droplets</id>
+            <activation>
+                <property>
+                    <name>groups</name>
+                </property>
+            </activation>
+            <properties>
+                <clusterTests>*Scenario, *IT</clusterTests>
+                <skipDropletContainers>true</skipDropletContainers>
+            </properties>
         </profile>
         <profile>
             <!-- Tests on the real DigitalOcean instead of containers: see cli/pom.xml. -->

@@ -146,15 +146,6 @@
                         </manifestEntries>
                     </archive>
                 </configuration>
-                <executions>
-                    <execution>
-                        <!-- The module cluster-tests runs those that need containers. -->
-                        <id>tests</id>
-                        <goals>
-                            <goal>test-jar</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -279,12 +270,54 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Tests the packaged command on a real cluster. -->
+                        <id>commands</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipCommandTests}</skipITs>
+                            <excludes>
+                                <exclude>*Scenario, *Droplet*IT</exclude>
+                            </excludes>
+                            <environmentVariables>
+                                <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                            </environmentVariables>
+                            <systemPropertyVariables>
+                                <nonet.jar>${project.build.directory}/nonet.jar</nonet.jar>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- Tests the packaged command on containers that stand in for droplets. -->
+                        <id>droplets</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipDropletContainers}</skipITs>
+                            <excludes>
+                                <!-- Every class that is not named Droplet…; Failsafe allows no negation here. -->
+                                <exclude>%regex[.*/([^D/]|D[^r/])[^/]*]</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
     <properties>
         <!-- If true, skips the release archive and the Debian package, which the program itself does not need. -->
         <assembly.skipAssembly>false</assembly.skipAssembly>
+        <skipCommandTests>${skipScenarios}</skipCommandTests>
     </properties>
 
     <profiles>
@@ -379,6 +412,19 @@
             </build>
         </profile>
         <profile>
+            <!-- -Dit.test selects scenarios. Without this profile, the tests of commands would find nothing to run, and
+                 fail. -->
+            <id>some-scenarios-only</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <skipCommandTests>true</skipCommandTests>
+            </properties>
+        </profile>
+        <profile>
             <id>some-groups-only</id>
             <activation>
                 <property>
@@ -389,6 +435,26 @@
                 <!-- No test in a group needs the release archive. -->
                 <assembly.skipAssembly>true</assembly.skipAssembly>
             </properties>
+        </profile>
+        <profile>
+            <id>lanes</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- For the module cluster-tests. -->
+                                <id>tests</id>
+                                <goals>
+                                    <goal>test-jar</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

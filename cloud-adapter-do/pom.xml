@@ -120,15 +120,31 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The tests of the command need the fake, and the module cluster-tests runs those that need containers. -->
-                        <id>tests</id>
+                        <id>fake</id>
                         <goals>
                             <goal>test-jar</goal>
                         </goals>
                         <configuration>
+                            <!-- The tests of the command need the fake, and the module cluster-tests the classes named …IT. -->
                             <excludes>
                                 <exclude>junit-platform.properties</exclude>
                             </excludes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>containers</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipDropletContainers}</skipITs>
                         </configuration>
                     </execution>
                 </executions>

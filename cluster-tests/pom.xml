@@ -12,12 +12,8 @@
     <description>Runs the scenarios, and the classes of all modules that are named …IT, in lanes side by side.</description>
 
     <properties>
-        <!-- The classes to run. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, DropletCommandsIT, TryIT, FixIT, RepositoryIT, TrialIT</clusterTests>
-        <!-- How many classes run at once. They mostly wait; docs/figures.md says what two cores bear. -->
-        <lanes>3</lanes>
-        <skipClusterTests>${skipScenarios}</skipClusterTests>
-        <skipTestsAlone>${skipClusterTests}</skipTestsAlone>
+        <ryuk.disabled>true</ryuk.disabled>
+        <skipRunIndex>${skipScenarios}</skipRunIndex>
     </properties>
 
     <dependencies>
@@ -122,6 +118,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
+                    <skip>${skipScenarios}</skip>
                     <dependenciesToScan>
                         <dependency>io.nonet:nonet-scenarios</dependency>
                         <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
@@ -133,7 +130,12 @@
                     <reuseForks>false</reuseForks>
                     <runOrder>balanced</runOrder>
                     <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
+                    <environmentVariables>
+                        <!-- As in the module scenarios, which says why. -->
+                        <TESTCONTAINERS_RYUK_DISABLED>${ryuk.disabled}</TESTCONTAINERS_RYUK_DISABLED>
+                    </environmentVariables>
                     <systemPropertyVariables>
+                        <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
                         <nonet.jar>${maven.multiModuleProjectDirectory}/cli/target/nonet.jar</nonet.jar>
                         <nonet.repeat>./nonet verify -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
                     </systemPropertyVariables>
@@ -146,7 +148,6 @@
                             <goal>integration-test</goal>
                         </goals>
                         <configuration>
-                            <skipITs>${skipTestsAlone}</skipITs>
                             <groups>alone</groups>
                             <forkCount>1</forkCount>
                         </configuration>
@@ -158,7 +159,6 @@
                             <goal>verify</goal>
                         </goals>
                         <configuration>
-                            <skipITs>${skipClusterTests}</skipITs>
                             <excludedGroups>alone</excludedGroups>
                             <forkCount>${lanes}</forkCount>
                             <failIfNoTests>true</failIfNoTests>
@@ -168,38 +168,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- Both tiers: every test. -->
-            <id>all</id>
-            <properties>
-                <clusterTests>*Scenario, *IT</clusterTests>
-            </properties>
-        </profile>
-        <profile>
-            <id>some-groups-only</id>
-            <activation>
-                <property>
-                    <name>groups</name>
-                </property>
-            </activation>
-            <properties>
-                <clusterTests>*Scenario, *IT</clusterTests>
-                <skipTestsAlone>true</skipTestsAlone>
-            </properties>
-        </profile>
-        <profile>
-            <!-- The module scenarios runs these. -->
-            <id>some-scenarios-only</id>
-            <activation>
-                <property>
-                    <name>it.test</name>
-                </property>
-            </activation>
-            <properties>
-                <skipClusterTests>true</skipClusterTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

@@ -16,20 +16,6 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
         </dependency>
-        <!-- Only for the order: the example launches a cluster, which should have the processors for itself. -->
-        <dependency>
-            <groupId>io.nonet</groupId>
-            <artifactId>nonet-cluster-tests</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
     </dependencies>
 
     <build>
@@ -85,6 +71,25 @@
             <properties>
                 <skipExamples>${skipScenarios}</skipExamples>
             </properties>
+        </profile>
+        <profile>
+            <id>lanes</id>
+            <dependencies>
+                <!-- Only for the order: the example launches a cluster, which should not be a further lane. -->
+                <dependency>
+                    <groupId>io.nonet</groupId>
+                    <artifactId>nonet-cluster-tests</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
         </profile>
     </profiles>
 </project>

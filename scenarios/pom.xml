@@ -139,18 +139,56 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <skipITs>${skipScenarios}</skipITs>
+                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                    <environmentVariables>
+                        <!-- Ryuk is an image that has to be pulled. Without it, clusters are removed when the run ends or
+                             is interrupted, and by "nonet sweep" after a kill -9. If the image is available, enable Ryuk
+                             with -Dryuk.disabled=false. -->
+                        <TESTCONTAINERS_RYUK_DISABLED>${ryuk.disabled}</TESTCONTAINERS_RYUK_DISABLED>
+                    </environmentVariables>
+                    <systemPropertyVariables>
+                        <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
+                        <nonet.repeat>mvn -B verify -pl scenarios -am -Dit.test={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
+                        <logback.configurationFile>${project.basedir}/src/test/resources/logback-test.xml</logback.configurationFile>
+                    </systemPropertyVariables>
+                </configuration>
                 <executions>
                     <execution>
-                        <!-- The module cluster-tests runs those that need containers. -->
-                        <id>tests</id>
+                        <id>scenarios</id>
                         <goals>
-                            <goal>test-jar</goal>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
                         </goals>
                         <configuration>
-                            <excludes>
-                                <exclude>logback-test.xml</exclude>
+                            <testClassesDirectory>${project.build.outputDirectory}</testClassesDirectory>
+                            <!-- Scenarios mostly wait, so two run at once. Each runs in its own JVM, which has its own
+                                 shared clusters. With three on two cores, a leader lost its lease of 500 ms, because both
+                                 followers got processor time too late. Three save a fifth of the time, but double the longest
+                                 gaps between writes. -->
+                            <forkCount>${scenarios.forks}</forkCount>
+                            <!-- Runs most classes with the same topology one after the other, which saves launches. -->
+                            <runOrder>alphabetical</runOrder>
+                            <excludes combine.self="override">
+                                <exclude>*IT</exclude>
                             </excludes>
+                            <failIfNoTests>${someScenarioRuns}</failIfNoTests>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>extension</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                            <goal>verify</goal>
+                        </goals>
+                        <configuration>
+                            <skipITs>${skipExtensionTests}</skipITs>
+                            <forkCount>${scenarios.forks}</forkCount>
+                            <systemPropertyVariables>
+                                <nonet.repeat>mvn -B verify -pl scenarios -am -DskipScenarios -DskipExtensionTests=false -Dit.test={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
+                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>
@@ -158,10 +196,18 @@
         </plugins>
     </build>
 
+    <properties>
+        <ryuk.disabled>true</ryuk.disabled>
+        <skipRunIndex>${skipScenarios}</skipRunIndex>
+        <scenarios.forks>2</scenarios.forks>
+        <skipExtensionTests>${skipScenarios}</skipExtensionTests>
+        <someScenarioRuns>true</someScenarioRuns>
+    </properties>
+
     <profiles>
         <profile>
-            <!-- Runs the scenarios that -Dit.test names, and needs no later module for that. All other tests on containers
-                 run in the module cluster-tests. -->
+            <!-- -Dit.test selects scenarios. Without this profile, the tests of the extension would find nothing to run,
+                 and fail. -->
             <id>some-scenarios-only</id>
             <activation>
                 <property>
@@ -169,30 +215,38 @@
                 </property>
             </activation>
             <properties>
-                <skipClusterTests>${skipScenarios}</skipClusterTests>
+                <skipExtensionTests>true</skipExtensionTests>
+            </properties>
+        </profile>
+        <profile>
+            <!-- -DclusterTests selects tests of all modules, which need not include a scenario. -->
+            <id>some-cluster-tests-only</id>
+            <activation>
+                <property>
+                    <name>clusterTests</name>
+                </property>
+            </activation>
+            <properties>
+                <someScenarioRuns>false</someScenarioRuns>
+            </properties>
+        </profile>
+        <profile>
+            <id>lanes</id>
+            <properties>
+                <skipRunIndex>true</skipRunIndex>
             </properties>
             <build>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <artifactId>maven-jar-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>scenarios</id>
+                                <!-- For the module cluster-tests. -->
+                                <id>tests</id>
                                 <goals>
-                                    <goal>integration-test</goal>
-                                    <goal>verify</goal>
+                                    <goal>test-jar</goal>
                                 </goals>
-                                <configuration>
-                                    <skipITs>${skipClusterTests}</skipITs>
-                                    <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                                    <testClassesDirectory>${project.build.outputDirectory}</testClassesDirectory>
-                                    <failIfNoTests>true</failIfNoTests>
-                                    <systemPropertyVariables>
-                                        <nonet.repeat>mvn -B verify -pl scenarios -am -Dit.test={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
-                                        <logback.configurationFile>${project.basedir}/src/test/resources/logback-test.xml</logback.configurationFile>
-                                    </systemPropertyVariables>
-                                </configuration>
                             </execution>
                         </executions>
                     </plugin>

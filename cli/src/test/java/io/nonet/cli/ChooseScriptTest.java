@@ -29,7 +29,7 @@ class ChooseScriptTest {
                 many/*   T*IT
                 core/*   *
                 """);
-        scripts.script("cluster-tests/pom.xml", "<clusterTests>T0IT, Other</clusterTests>\n<lanes>2</lanes>\n");
+        scripts.script("pom.xml", "<clusterTests>T0IT, Other</clusterTests>\n<lanes>2</lanes>\n");
         scripts.script(
                 "cluster-tests/durations.tsv",
                 IntStream.range(0, 12)

@@ -16,7 +16,7 @@ class ClusterTestsTest {
     @Test
     void theFirstTierNamesOnlyTestsThatExist() throws IOException {
         List<String> named = Pattern.compile("<clusterTests>([^*<]+)<")
-                .matcher(Files.readString(ROOT.resolve("cluster-tests/pom.xml")))
+                .matcher(Files.readString(ROOT.resolve("pom.xml")))
                 .results()
                 .flatMap(list -> Stream.of(list.group(1).split(", ", -1)))
                 .toList();

@@ -161,7 +161,7 @@ class LauncherScriptTest {
     void verifyNeedsDockerAndImage() throws Exception {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify");
+        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify -Planes");
     }
 
     @Test
@@ -169,7 +169,7 @@ class LauncherScriptTest {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify", "--all", "-DskipChecks")).isZero();
         assertThat(scripts.calls())
-                .containsExactly("image --check --all", "images of tests", "mvn -B verify -Pall -DskipChecks");
+                .containsExactly("image --check --all", "images of tests", "mvn -B verify -Planes -Pall -DskipChecks");
     }
 
     @Test
@@ -191,6 +191,14 @@ class LauncherScriptTest {
         assertThat(scripts.run(Map.of("JAVA_HOME", folder.resolve("old").toString()), "nonet", "status"))
                 .isZero();
         assertThat(scripts.calls()).endsWith("java status");
+    }
+
+    /** With lanes these modules would run no test on containers, and the build would pass. */
+    @Test
+    void verifyOfSomeModulesLetsThemRunTheirOwnTests() throws Exception {
+        scripts.standIn("ssh", "");
+        assertThat(nonet("verify", "-pl", "scenarios", "-am")).isZero();
+        assertThat(scripts.calls()).endsWith("mvn -B verify -pl scenarios -am");
     }
 
     @Test

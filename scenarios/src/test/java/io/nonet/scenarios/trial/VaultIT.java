@@ -95,13 +95,15 @@ class VaultIT {
     }
 
     @Test
-    void anUpdateThatNomadGivesUpWhileVaultIsSealedIsNoFailure(Cluster cluster) {
+    void anUpdateThatNomadGivesUpWhileVaultIsSealedIsNotStuck(Cluster cluster) {
         JobFile impatient = RealServers.changed(
-                secretive(SECRETS), "update {", "update {\nhealthy_deadline = \"20s\"\nprogress_deadline = \"21s\"");
+                secretive(SECRETS),
+                "update {",
+                "update {\nhealthy_deadline = \"20s\"\nprogress_deadline = \"21s\"\nauto_revert = true");
 
         TrialResult result = Trial.of(impatient)
                 .against(Disturbance.SEALED_VAULT_UPDATE)
-                .hold(Duration.ofSeconds(35))
+                .hold(Duration.ofSeconds(25))
                 .run(cluster);
 
         assertThat(result.findings("failed-update")).as(result.reason()).hasSize(1);
