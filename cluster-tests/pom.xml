@@ -128,8 +128,6 @@
                     <test>${clusterTests}, !LiveDropletsIT</test>
                     <!-- A class gets a JVM and clusters of its own, so it does the same in every selection of tests. -->
                     <reuseForks>false</reuseForks>
-                    <runOrder>balanced</runOrder>
-                    <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
                     <environmentVariables>
                         <!-- As in the module scenarios, which says why. -->
                         <TESTCONTAINERS_RYUK_DISABLED>${ryuk.disabled}</TESTCONTAINERS_RYUK_DISABLED>
@@ -137,7 +135,7 @@
                     <systemPropertyVariables>
                         <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
                         <nonet.jar>${maven.multiModuleProjectDirectory}/cli/target/nonet.jar</nonet.jar>
-                        <nonet.repeat>./nonet verify -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
+                        <nonet.repeat>mvn -B verify -Planes -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
                     </systemPropertyVariables>
                 </configuration>
                 <executions>
@@ -161,6 +159,9 @@
                         <configuration>
                             <excludedGroups>alone</excludedGroups>
                             <forkCount>${lanes}</forkCount>
+                            <!-- Only here: an execution with this order replaces the statistics with its own. -->
+                            <runOrder>balanced</runOrder>
+                            <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
                             <failIfNoTests>true</failIfNoTests>
                         </configuration>
                     </execution>

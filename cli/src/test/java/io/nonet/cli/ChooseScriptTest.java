@@ -25,6 +25,7 @@ class ChooseScriptTest {
         scripts.script(".ci/affected", """
                 *.md     -
                 *IT.java
+                +*Vault* T5IT
                 few/*    T1IT T2IT
                 many/*   T*IT
                 core/*   *
@@ -51,6 +52,13 @@ class ChooseScriptTest {
 
         assertThat(chosen).containsEntry("T1IT", "few/a b.pl").containsEntry("T2IT", "few/a b.pl");
         assertThat(chosen).containsValue(SHARE).doesNotContainKey("T0IT");
+    }
+
+    @Test
+    void aLineWithAPlusAddsItsTests() throws Exception {
+        scripts.script("few/Vault.pl", "");
+
+        assertThat(affected(choose("HEAD 900"))).containsOnly("T5IT", "T1IT", "T2IT");
     }
 
     @Test
@@ -84,16 +92,25 @@ class ChooseScriptTest {
     }
 
     @Test
-    void withoutABaseItTakesTheBranchOrElseTheLatestCommits() throws Exception {
+    void withoutABaseItTakesTheBranchOrElseTheLastPassOrElseTheLatestCommits() throws Exception {
         assertThat(shell("""
-                        git branch start; mkdir few; touch few/a; commit 2020-01-02T00:00:00
+                        git branch start; touch Vault; commit 2020-01-01T12:00:00
+                        git branch passed; mkdir few; touch few/a; commit 2020-01-02T00:00:00
                         echo '// changed' >>src/io/nonet/T9IT.java; commit 2020-01-03T00:00:00
                         touch a.md; commit 2020-01-03T02:00:00
                         """)).isZero();
 
         assertThat(affected(choose(""))).containsOnly("T9IT");
-        shell("git update-ref refs/remotes/origin/main start");
+        shell("mkdir -p .cache/nonet; git rev-parse passed >.cache/nonet/ci-passed");
         assertThat(affected(choose(""))).containsOnly("T9IT", "T1IT", "T2IT");
+        shell("git update-ref refs/remotes/origin/main start");
+        assertThat(affected(choose(""))).containsOnly("T9IT", "T1IT", "T2IT", "T5IT");
+    }
+
+    @Test
+    void aCloneWithoutHistoryGetsAShareAndIsToldSo() throws Exception {
+        assertThat(choose("").values()).containsOnly(SHARE);
+        assertThat(scripts.said()).contains("BASE");
     }
 
     @Test

@@ -58,11 +58,12 @@ class ClusterTestsTest {
     @Test
     void ciHasARuleForEachSourceAndASourceForEachRuleOfAModule() throws IOException {
         List<String> files = TestSources.matching(".*");
-        List<String> paths = rules().stream().map(rule -> rule.get(0)).toList();
+        List<String> paths =
+                rules().stream().map(rule -> rule.get(0).replace("+", "")).toList();
 
         assertThat(files).allMatch(file -> paths.stream().anyMatch(path -> matches(path, file)));
         assertThat(paths)
-                .filteredOn(path -> path.matches("[\\w-]+/(\\*/|src/).*"))
+                .filteredOn(path -> path.matches("[\\w-]+/(\\*/|src/).*|\\*.*\\.java"))
                 .isNotEmpty()
                 .allMatch(path -> files.stream().anyMatch(file -> matches(path, file)));
     }

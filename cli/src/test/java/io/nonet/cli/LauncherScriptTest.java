@@ -55,6 +55,7 @@ class LauncherScriptTest {
         Files.createFile(folder.resolve("pom.xml"));
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
+        scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
         scripts.script("cluster-tests/images", "#!/bin/sh\necho images of tests >>\"$CALLS\"\n");
         scripts.standIn("javac", "echo javac 17.0.15\n");
         scripts.standIn("mvn", MAVEN);
@@ -203,9 +204,11 @@ class LauncherScriptTest {
 
     @Test
     void verifyRefusesATestThatDoesNotExist() throws Exception {
-        scripts.script("cli/src/FaultsIT.java", "");
+        scripts.script("cli/src/FaultsIT.java", "    void one() {");
         assertThat(nonet("verify", "-DclusterTests=FaultsIT#one,FaultIT")).isEqualTo(ExitCode.USAGE);
         assertThat(scripts.said()).contains("'FaultIT'");
+        assertThat(nonet("verify", "-DclusterTests=FaultsIT#o*,FaultsIT#two")).isEqualTo(ExitCode.USAGE);
+        assertThat(scripts.said()).contains("'FaultsIT#two'");
         assertThat(scripts.calls()).isEmpty();
     }
 

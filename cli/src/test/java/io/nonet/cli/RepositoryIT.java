@@ -144,7 +144,7 @@ class RepositoryIT {
         Path output =
                 run(ExitCode.FAILED, "try", "checked", "--sarif", "a.sarif", "--junit", "a.xml", "--markdown", "a.md");
 
-        assertThat(output).content().contains("no 42 for");
+        assertThat(output).content().contains("no 42 for [redacted]");
         try (Stream<Path> files = Files.find(folder, Integer.MAX_VALUE, (any, file) -> file.isRegularFile())) {
             assertThat(files.filter(file -> !file.endsWith("password")))
                     .anyMatch(file -> file.endsWith("run.json"))
