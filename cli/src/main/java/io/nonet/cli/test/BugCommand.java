@@ -93,7 +93,7 @@ public final class BugCommand extends CliCommand {
         return run(topologies);
     }
 
-    /** No bug needs a second server or Docker, and without them a launch takes half of the processor time. */
+    /** No bug needs a second server or Docker, which would only make the launch longer. */
     private static Topology cluster() {
         return Topology.builder()
                 .consulServers(1)
