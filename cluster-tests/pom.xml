@@ -106,6 +106,8 @@
                                     <arg value='{ print "1," $1 "000," $2 ",all" }' />
                                     <arg file="durations.tsv" />
                                 </exec>
+                                <!-- An execution replaces the statistics that it has read, so each gets its own. -->
+                                <copy file="${project.basedir}/.surefire-durations" tofile="${project.basedir}/.surefire-trials" overwrite="true" />
                                 <delete dir="${project.build.directory}/failsafe-reports" />
                                 <!-- Without this folder, the goal "verify" says that there are no tests. -->
                                 <mkdir dir="${project.build.testOutputDirectory}" />
@@ -151,15 +153,27 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <!-- A trial gives no verdict on a busy host, and the other tests keep two cores busy. -->
+                        <id>trials</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                        </goals>
+                        <configuration>
+                            <groups>trial</groups>
+                            <forkCount>${lanes}</forkCount>
+                            <runOrder>balanced</runOrder>
+                            <runOrderStatisticsFileChecksum>trials</runOrderStatisticsFileChecksum>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>lanes</id>
                         <goals>
                             <goal>integration-test</goal>
                             <goal>verify</goal>
                         </goals>
                         <configuration>
-                            <excludedGroups>alone</excludedGroups>
+                            <excludedGroups>alone,trial</excludedGroups>
                             <forkCount>${lanes}</forkCount>
-                            <!-- Only here: an execution with this order replaces the statistics with its own. -->
                             <runOrder>balanced</runOrder>
                             <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>
                             <failIfNoTests>true</failIfNoTests>

@@ -84,6 +84,17 @@ class ChooseScriptTest {
         assertThat(scripts.said()).contains("T3IT", "T11IT");
     }
 
+    /** After minute 30 there is time for one test in each lane. */
+    @Test
+    void aTrialDoesNotRunBesideAnotherKindOfTest() throws Exception {
+        scripts.script("few/a", "");
+        assertThat(choose("HEAD 1800")).containsKeys("T1IT", "T2IT");
+
+        scripts.script("src/io/nonet/T1IT.java", "@Tag(\"trial\")\nclass T1IT {}");
+
+        assertThat(choose("HEAD 1800")).containsKey("T1IT").doesNotContainKey("T2IT");
+    }
+
     @Test
     void startsNothingLongWhenTheTimeIsOver() throws Exception {
         scripts.script("many/a", "");

@@ -37,6 +37,14 @@ class ClusterTestsTest {
     }
 
     @Test
+    void eachTestOfTheTrialRunsAmongTrials() throws IOException {
+        assertThat(TestSources.onContainers())
+                .filteredOn(file -> file.contains("/scenarios/trial/"))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(ROOT.resolve(file)).content().contains("\n@Tag(\"trial\")\n"));
+    }
+
+    @Test
     void allTestsAreInModulesThatAreScanned() throws IOException {
         String pom = Files.readString(ROOT.resolve("cluster-tests/pom.xml"));
 

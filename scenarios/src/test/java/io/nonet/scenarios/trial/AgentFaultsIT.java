@@ -9,10 +9,12 @@ import io.nonet.observe.Observation;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.SoundJob;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The disturbances of agents, engines and links that are not among the usual ones. */
 @NonetTest
+@Tag("trial")
 class AgentFaultsIT {
     @Test
     void aSoundJobSurvivesThemAll(Cluster cluster) {

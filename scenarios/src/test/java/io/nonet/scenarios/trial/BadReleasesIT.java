@@ -20,10 +20,12 @@ import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Gunicorn and PostgreSQL get versions that are broken on purpose. */
+@Tag("trial")
 class BadReleasesIT {
     @RegisterExtension
     static final NonetExtension NONET =

@@ -25,10 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Trials on a build of Nomad that was never tested. */
+@Tag("trial")
 class ControlIT {
     private static final String NGINX = "/usr/sbin/nginx";
 

@@ -9,12 +9,14 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stack with time-outs and retries, and one without, side by side. */
+@Tag("trial")
 class DependenciesIT {
     /** Four jobs on nine nodes, beside another test, leave two cores too busy for a verdict. */
     @RegisterExtension

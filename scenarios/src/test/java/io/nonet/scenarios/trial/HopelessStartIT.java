@@ -10,10 +10,12 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.Waits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A start that can no longer succeed ends before its time limit, with its cause. */
+@Tag("trial")
 class HopelessStartIT {
     private static final String ANSWER = "table orders is missing";
 

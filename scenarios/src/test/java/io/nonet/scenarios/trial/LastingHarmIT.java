@@ -14,10 +14,12 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.JobCheck.Phase;
 import io.nonet.scenarios.workload.Polling;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The failures that Nonet reports only after it has waited two minutes for them to pass. */
+@Tag("trial")
 class LastingHarmIT {
     @RegisterExtension
     static final NonetExtension NONET =

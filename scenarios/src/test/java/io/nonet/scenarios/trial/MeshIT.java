@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trials through real sidecars and gateways. With ACLs, so that the mesh denies what no intention allows. */
 @NonetTest(connect = true, acl = true)
+@Tag("trial")
 class MeshIT {
     private static final MeshNeeds ALLOWED = MeshNeeds.NONE.withIntention("front:api");
 

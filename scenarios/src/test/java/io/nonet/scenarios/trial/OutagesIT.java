@@ -11,12 +11,14 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Driver;
 import io.nonet.trial.internal.run.SoundJob;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages of machines and of Consul, as a browser sees them through a load balancer. */
 @NonetTest(config = "/topologies/two-sites.yaml")
+@Tag("trial")
 class OutagesIT {
     @Test
     void aSpreadJobSurvivesTheLossOfMachines(Cluster cluster) {

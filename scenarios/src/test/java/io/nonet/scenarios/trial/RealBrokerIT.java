@@ -16,10 +16,12 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** RabbitMQ names its database after its container. */
+@Tag("trial")
 class RealBrokerIT {
     @RegisterExtension
     static final NonetExtension NONET =

@@ -24,10 +24,12 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Redis as a cache, and as the queue of workers. */
+@Tag("trial")
 class RealCacheIT {
     private static final String JOURNAL = "\"--appendonly\", \"yes\"";
 

@@ -20,10 +20,12 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** PostgreSQL and MariaDB get records, and keep or lose them. */
+@Tag("trial")
 class RealDatabasesIT {
     @RegisterExtension
     static final NonetExtension NONET =

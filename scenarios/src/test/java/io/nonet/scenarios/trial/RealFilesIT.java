@@ -19,10 +19,12 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Programs whose files show what is data. */
+@Tag("trial")
 class RealFilesIT {
     @RegisterExtension
     static final NonetExtension NONET =

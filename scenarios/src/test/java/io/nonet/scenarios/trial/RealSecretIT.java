@@ -16,10 +16,12 @@ import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A web application that restarts when its secret changes. */
 @NonetTest(vault = true)
+@Tag("trial")
 class RealSecretIT {
 
     @BeforeAll

@@ -10,10 +10,12 @@ import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Sound jobs of several kinds get a yes. The stack needs a spare client. */
+@Tag("trial")
 class RealStackIT {
     @RegisterExtension
     static final NonetExtension NONET = NonetExtension.builder()

@@ -18,10 +18,12 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a stop does to the requests of web applications. */
+@Tag("trial")
 class RealStopsIT {
     @RegisterExtension
     static final NonetExtension NONET =

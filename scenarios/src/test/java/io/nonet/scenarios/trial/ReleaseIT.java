@@ -20,10 +20,12 @@ import io.nonet.trial.internal.run.TrialRun;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Gunicorn and PostgreSQL are rolled out over their old versions, and these again. */
+@Tag("trial")
 class ReleaseIT {
     private static final String PORTS = "ports = [\"http\"]";
 

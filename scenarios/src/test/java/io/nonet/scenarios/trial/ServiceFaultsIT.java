@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of services and tasks, seen by other calls than those of their proofs. */
 @NonetTest(config = "/topologies/two-sites.yaml")
+@Tag("trial")
 record ServiceFaultsIT(Cluster cluster) {
     @Test
     void aCutHitsOnlyItsCallerFollowsInstancesAndLeavesNothing() {

@@ -17,10 +17,12 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.JobCheck.Phase;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Whether a job is back, and why not. */
+@Tag("trial")
 class TrialBackIT {
     @RegisterExtension
     static final NonetExtension NONET =

@@ -19,10 +19,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What requests alone do not show: data, copies, and what the user's check sees. */
+@Tag("trial")
 class TrialDataIT {
     @RegisterExtension
     static final NonetExtension NONET =

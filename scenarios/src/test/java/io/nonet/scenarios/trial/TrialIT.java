@@ -12,10 +12,12 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A trial of several jobs judges each, says what it covers, and advises changes only for those that suffered. */
+@Tag("trial")
 class TrialIT {
     @RegisterExtension
     static final NonetExtension NONET =

@@ -21,12 +21,14 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A trial does all that it was asked for, or says what it has not done, and then does not pass. */
+@Tag("trial")
 class TrialScopeIT {
     @RegisterExtension
     static final NonetExtension NONET =

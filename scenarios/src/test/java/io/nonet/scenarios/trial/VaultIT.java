@@ -43,10 +43,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs on a cluster with a real Vault. */
 @NonetTest(vault = true)
+@Tag("trial")
 class VaultIT {
     private static final String PASSWORD = "hunter2";
     private static final String TOKEN = "a-token-of-the-test";
