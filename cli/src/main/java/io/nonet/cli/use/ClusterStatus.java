@@ -109,7 +109,7 @@ public record ClusterStatus(
             hasCertificate = false;
             problems.add(String.valueOf(e.getMessage()));
         }
-        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
+        List<NodeStatus> nodes = confirmedNodes(cluster, up, hasCertificate);
         // If an agent is silent, the readiness check only finds that not all agents name a leader, which reads as if
         // there were none.
         if (problems.isEmpty() && nodes.stream().noneMatch(ClusterStatus::hasSilentAgent)) {
@@ -208,7 +208,7 @@ public record ClusterStatus(
 
     /** The status of a cluster that has just become ready, so all its machines are up. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
-        List<NodeStatus> nodes = nodes(cluster, cluster.topology().nodes(), true);
+        List<NodeStatus> nodes = confirmedNodes(cluster, cluster.topology().nodes(), true);
         return new ClusterStatus(
                 cluster.topology(),
                 List.of(),
@@ -220,6 +220,15 @@ public record ClusterStatus(
     /** The status of all nodes of a cluster. */
     public static List<NodeStatus> nodes(Cluster cluster) {
         return nodes(cluster, nodesUp(cluster), true);
+    }
+
+    /**
+     * Looks again before it calls an agent silent. The first calls of a process load TLS and shake hands with all agents at once, which
+     * can use up their time limit on a busy computer.
+     */
+    private static List<NodeStatus> confirmedNodes(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
+        List<NodeStatus> first = nodes(cluster, up, hasCertificate);
+        return first.stream().anyMatch(ClusterStatus::hasSilentAgent) ? nodes(cluster, up, hasCertificate) : first;
     }
 
     /** @param up the nodes whose machines are up */

@@ -23,10 +23,12 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,7 @@ class AgentStatusTest {
              {"Name":"consul-1","Addr":"10.64.0.12","Port":8301,"Tags":{},"Status":4}]""";
 
     private final Map<String, HttpsServer> servers = new HashMap<>();
+    private final AtomicInteger callsToMiss = new AtomicInteger();
 
     @TempDir
     private Path folder;
@@ -82,6 +85,18 @@ class AgentStatusTest {
                 .noneMatch(problem -> problem.startsWith("consul-0"));
     }
 
+    @Test
+    void anAgentThatMissesTheFirstLookIsNotSilent() throws Exception {
+        startAgent("consul-0", "10.64.0.11");
+        // The calls of one look: whether it answers, and who leads.
+        callsToMiss.set(2);
+
+        List<NodeStatus> seen = ClusterStatus.ofReady(cluster(), Instant.MAX).nodes();
+
+        assertThat(seen.get(0).consul().map(AgentStatus::status)).contains("alive");
+        assertThat(seen.get(1).consul().map(AgentStatus::status)).contains("no answer");
+    }
+
     private Cluster cluster() {
         return StandingCluster.of(
                 folder,
@@ -105,7 +120,10 @@ class AgentStatusTest {
         servers.put(node, server);
     }
 
-    private static void send(HttpExchange exchange, String json) throws IOException {
+    private void send(HttpExchange exchange, String json) throws IOException {
+        if (callsToMiss.getAndDecrement() > 0) {
+            return;
+        }
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, json.length());
         exchange.getResponseBody().write(json.getBytes(UTF_8));
