@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It writes to the journal what it will create, then makes the call. After a failure it first looks for what the call may have
  * created all the same. Only then does it repeat the call. If the API accepts several resources with the same name, it does not repeat
- * a call that may have created some.
+ * a call that may have created some. That holds for droplets: if one does not appear, the launch fails and is undone.
  */
 record ExactlyOnce(Journal journal, CancellablePauses pauses, RunId run) {
     /** How long it usually takes, at most, until lists contain a new resource. */

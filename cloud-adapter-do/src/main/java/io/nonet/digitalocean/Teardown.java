@@ -188,6 +188,7 @@ final class Teardown {
         }
     }
 
+    /** The VPC proves that no droplet is left: it cannot be deleted while it contains one. */
     private void awaitEmpty(Vpc vpc) {
         for (List<Vpc.Member> members = api.members(vpc.id()); !members.isEmpty(); members = api.members(vpc.id())) {
             requireTimeLeft("VPC " + vpc.name() + " still has members: "

@@ -26,6 +26,8 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * Waits until a new cluster is ready: until all its agents answer, see each other, and pass the checks of {@link Readiness}. The machines
  * start the agents themselves, a Nomad client as soon as its servers listen.
+ *
+ * <p>With ACLs, all secrets are already in the configurations. This creates their tokens once there is a leader.
  */
 final class Boot {
     /** The pause between two checks, for each agent that is still silent: asking more often would slow down their start. */

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A lock that keeps two tests from using the same cluster at the same time. Released at the latest when its process ends. */
+/**
+ * A lock that keeps two tests from using the same cluster at the same time: they would heal each other's faults.
+ * Released at the latest when its process ends.
+ */
 public final class SoleUse implements AutoCloseable {
     /** The files that this process has locked. It must not open them again: closing one of them would release the lock. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();

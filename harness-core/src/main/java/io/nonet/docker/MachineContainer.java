@@ -44,11 +44,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** The container that a node is: its capabilities, its published ports, its volume, and how it gets its files. */
+/**
+ * The container that a node is: its capabilities, its published ports, its volume, and how it gets its files.
+ *
+ * <p>It is not privileged, but gets the capabilities that its components ask for. A Nomad client has its own cgroup
+ * namespace, on cgroup v1 and v2, so the groups of Nomad and Docker are removed with the container.
+ */
 record MachineContainer(
         DockerClient docker, Topology topology, NodeSpec node, String address, Map<String, String> labels) {
     private static final Map<String, String> SYSCTLS = Map.of(
-            // Every probe of a link is answered, also when many come from one node; see answer_probes in MachineFiles.
+            // Every probe of a link is answered, also when many come from one node; see answer_probes in Links.
             "net.ipv4.icmp_ratemask", "0",
             // Toxiproxy dials one connection of a link after another: a dead peer blocks the link for 3 s, not 70 s.
             "net.ipv4.tcp_syn_retries", "1");

@@ -38,7 +38,12 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.testcontainers.utility.PathUtils;
 
-/** The image of the machines' containers. The script {@code images/build} builds it; its tag contains the agents' versions. */
+/**
+ * The image of the machines' containers. The script {@code images/build} builds it; its tag contains the agents'
+ * versions. The recipe, the folder {@code images}, is also in this library's jar, so the library alone can build it.
+ *
+ * <p>The agents are in {@code /opt/<agent>/<version>/}. A node's {@code /etc/nonet/machine.env} chooses the versions.
+ */
 final class MachineImage {
     static final String REPOSITORY = "nonet/machine";
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  *
  * <p>Consul's RPC goes from every node to the Consul servers and its gossip between all nodes. Nomad's RPC goes from
  * its servers and clients to its servers, its gossip between its servers, and its HTTPS between its clients. The host
- * connects to the HTTPS of every agent.
+ * connects to the HTTPS of every agent. With Vault, the host and every Nomad agent connect to that, too.
  */
 public final class LinkTable {
     /** Below Linux's ephemeral ports, but in Nomad's range of dynamic ports, so clients must reserve these. */

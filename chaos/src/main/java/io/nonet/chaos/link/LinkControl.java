@@ -325,6 +325,10 @@ public final class LinkControl {
         return cluster.machine(node).address();
     }
 
+    /**
+     * A node sends to another one on connections that either of them has opened. So a fault in one direction hits the
+     * upstream half of the sender's links, and the downstream half of the receiver's.
+     */
     private Proxy proxy(NodeSpec node, ListenedLink listened, Map<String, LinkFault> faults) {
         Link link = listened.link();
         Set<Toxic> toxics = new LinkedHashSet<>();

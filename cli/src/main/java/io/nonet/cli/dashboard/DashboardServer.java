@@ -119,6 +119,7 @@ final class DashboardServer implements AutoCloseable {
             return Optional.of("Refused: the request comes from another page.");
         }
         boolean events = path.equals("/events");
+        // Actions send the token in a header, which a form on another page cannot set.
         // A page cannot add a header to its request for server-sent events, so the token is in the query there.
         Optional<String> given =
                 events ? Optional.ofNullable(exchange.getRequestURI().getQuery()) : header(exchange, "X-Nonet-Token");

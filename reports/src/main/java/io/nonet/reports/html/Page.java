@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Renders web pages. Text from the cluster is escaped, so it cannot become markup or a script. */
+/**
+ * Renders web pages. Text from the cluster is escaped, so it cannot become markup or a script; the pages' scripts
+ * insert it as text only. The timeline is SVG that works without scripts.
+ */
 public final class Page {
     private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
     private static final int MAX_ROWS = 100;

@@ -12,7 +12,12 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The node's Toxiproxy, and the packet filter rules that send the agents' connections through it. */
+/**
+ * The node's Toxiproxy, and the packet filter rules that send the agents' connections through it.
+ *
+ * <p>The filter takes everything for the host that reaches the node's address from the cluster's network, and from
+ * none of its nodes. That includes helper containers.
+ */
 final class Links implements Component {
     static final String NAME = "link";
     /** The service loads them before any agent starts. */

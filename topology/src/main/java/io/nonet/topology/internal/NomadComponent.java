@@ -53,7 +53,10 @@ abstract class NomadComponent implements Component {
         config.put("log_level", "INFO");
     }
 
-    /** The Consul agent on this node. For joining, Nomad uses addresses, which work without Consul. */
+    /**
+     * The Consul agent on this node. For joining, Nomad uses addresses, which work without Consul. Through Consul, a
+     * server might find only itself, count the join as successful, and find the others late.
+     */
     private static void putConsul(NodeFiles files, ObjectNode consul) {
         NodeFiles.putCertificates(consul)
                 .put("address", NodeFiles.endpoint("127.0.0.1", Port.CONSUL_HTTPS))
