@@ -1,0 +1,41 @@
+package io.nonet.cli.trial;
+
+import org.junit.jupiter.api.BeforeEach;
+import io.nonet.cli.command.ExitCode;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import io.nonet.cli.ReleasedJson;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What the fourth release has read from a repository, and written about it. */
+class ReleasedRepositoryTest {
+    private static final Path SAMPLES = Path.of("src/test/resources/released/fourth");
+
+    private TestingRepository repository;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        repository = new TestingRepository(folder);
+        repository.jobs("web.nomad", "other.nomad");
+    }
+
+    /** The shard has no job, so the command only checks the file. */
+    @Test
+    void everyKeyStillTakesItsValues() throws IOException {
+        repository.write("nonet.yaml", Files.readString(SAMPLES.resolve("every-key.yaml")));
+
+        assertThat(repository.run("try", "--shard", "9/9")).as(repository.terminal::said).isEqualTo(ExitCode.OK);
+        assertThat(repository.chosenNames()).containsExactly("web", "other");
+    }
+
+    @Test
+    void theResultOfJobsThatCannotBeReadKeepsItsFields() throws IOException {
+        repository.write("nonet.yaml", Files.readString(SAMPLES.resolve("refused.yaml")));
+
+        assertThat(repository.run("try", "--dry-run", "--render", "--json")).isEqualTo(ExitCode.FAILED);
+        ReleasedJson.requireKept(Files.readString(SAMPLES.resolve("refused.json")), repository.terminal.printed());
+    }
+}
