@@ -7,7 +7,7 @@
 <section id="advice" aria-labelledby="h-advice">
 <h2 id="h-advice">What to change in the job file</h2>
 @for(var advice : Survival.advice(run.tried()))
-<p><strong>${advice.stanza()}</strong>: ${advice.why()}</p>
+<p><strong>${advice.stanza()}</strong>${Survival.where(advice.location())}: ${advice.why()}</p>
 <pre>${advice.lines()}</pre>
 @endfor
 </section>

@@ -40,7 +40,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule observationsKnowNoCluster = noClasses()
             .that()
-            .resideInAPackage("io.nonet.observe")
+            .resideInAPackage("io.nonet.observe..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.nonet.cluster", "io.nonet.client..", "io.nonet.docker", "io.nonet.junit");
@@ -97,6 +97,7 @@ class ArchitectureTest {
                         Workarounds.class.getPackageName(),
                         DockerProvisioner.class.getPackageName(),
                         "io.nonet.docker.internal",
+                        "io.nonet.observe.internal",
                         NonetExtension.class.getPackageName(),
                         Timeline.class.getPackageName());
         assertThat(classes.contain(ArchitectureTest.class)).isFalse();

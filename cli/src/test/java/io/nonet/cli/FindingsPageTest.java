@@ -1,51 +1,80 @@
 package io.nonet.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.cli.repository.Accepted;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/findings.md} explains each finding that the code makes, and a test produces it. No list has all their ids, so this
- * reads the sources. */
+/** {@code docs/findings.md} follows from the table of findings, and a test produces each of them. */
 class FindingsPageTest {
-    private static final String ID = "([a-z]+(?:-[a-z]+)*)";
-    private static final String HEADING = "(?m)^### `" + ID + "`$";
-    private static final String ROW = "(?m)^\\| `" + ID + "` \\|";
+    private static final String INTRODUCTION = """
+            # Findings, and what to do about them
 
-    private static final List<String> SOURCES = new ArrayList<>();
-    private static String page = "";
+            <!-- FindingsPageTest generates this page from FindingType. Change that table, not this file. -->
 
-    @BeforeAll
-    static void read() throws IOException {
-        page = Files.readString(Path.of("../docs/findings.md"));
-        for (String folder : List.of(
-                "../trial/src/main/java",
-                "src/main/java/io/nonet/cli/trial",
-                "src/main/java/io/nonet/cli/repository")) {
-            try (Stream<Path> files = Files.walk(Path.of(folder))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    SOURCES.add(Files.readString(file));
-                }
-            }
-        }
-    }
+            A finding is one thing that `nonet try` saw. Each has an id, which `--json` prints, and by which you can accept it.
+
+            | kind | what it means for the result |
+            |---|---|
+            | [failure](#failures) | The job has not survived. |
+            | [open question](#open-questions) | Nonet cannot say yes or no, so the exit code is 2. The JSON of a trial lists these as notes. |
+            | [cause](#causes) | It explains a failure of the same disturbance. Start with it, if there is one. |
+            | [note](#notes) | It does not change the result, but you should look at it. |
+            | [context](#context), [detail](#details) | It asks for nothing. The page and `--verbose` show it, and the JSON lists it as a note. |
+
+            Where Nonet knows the lines to change, the result has them. [`--fix`](fix.md) tries those lines for you.
+
+            If you can live with a finding, or will fix it later, [accept it](repository.md#accept-a-finding) in `nonet.yaml` and give the reason. Nonet still
+            shows it, but it no longer fails the run. Causes and notes need no such entry.
+            """;
 
     @Test
-    void explainsEachIdOfTheCodeOnce() {
-        assertThat(Stream.concat(matches(HEADING, page), matches(ROW, page)))
-                .containsExactlyInAnyOrderElementsOf(allIds());
+    void thePageIsThatOfTheTable() throws IOException {
+        StringBuilder page = new StringBuilder(INTRODUCTION);
+        Map<String, List<FindingType>> sections = Stream.of(FindingType.values())
+                .collect(Collectors.groupingBy(
+                        type -> heading(type.gravity()), LinkedHashMap::new, Collectors.toList()));
+        sections.forEach((heading, types) -> {
+            page.append("\n## " + heading + "\n");
+            types.forEach(type -> page.append(
+                    "\n### `%s`\n%s\n\n%s%s\n".formatted(type.id(), type.meaning(), type.remedy(), acceptance(type))));
+        });
+        Path made = Files.writeString(Path.of("target/findings.md"), page);
+
+        assertThat(Path.of("../docs/findings.md"))
+                .as("the page is outdated; run: cp cli/target/findings.md docs/")
+                .hasSameTextualContentAs(made, UTF_8);
+    }
+
+    private static String heading(Gravity gravity) {
+        return switch (gravity) {
+            case LOSS, LASTING, PASSING -> "Failures";
+            case DOUBT -> "Open questions";
+            case CAUSE -> "Causes";
+            case NOTE -> "Notes";
+            case CONTEXT -> "Context";
+            case DETAIL -> "Details";
+            case WARNING -> "Warnings";
+        };
+    }
+
+    private static String acceptance(FindingType type) {
+        FindingType counted = type.question().orElse(type);
+        if (counted != type) {
+            return " In a repository's result it counts as [`%1$s`](#%1$s).".formatted(counted.id());
+        }
+        boolean keepsFromPassing = type.gravity().compareTo(Gravity.DOUBT) <= 0;
+        return keepsFromPassing && !type.canBeAccepted() ? " You cannot accept it." : "";
     }
 
     @Test
@@ -56,7 +85,9 @@ class FindingsPageTest {
                 .collect(Collectors.toMap(words -> words[0], words -> words[1]));
         List<String> files = TestSources.matching(".*/src/test/.*(Test|IT)\\.java");
 
-        assertThat(tests).containsOnlyKeys(allIds());
+        assertThat(tests)
+                .containsOnlyKeys(
+                        Stream.of(FindingType.values()).map(FindingType::id).toList());
         for (Map.Entry<String, String> test : tests.entrySet()) {
             assertThat(expectations(test.getValue(), files))
                     .as(test.getValue())
@@ -77,47 +108,11 @@ class FindingsPageTest {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("There is no method " + test));
         assertThat(method).as(test).containsPattern("@(Parameterized)?Test\\b").doesNotContain("@Disabled");
+        if (method.contains("@MethodSource(\"sightings\")")) {
+            return Files.readString(TestSources.ROOT.resolve(file));
+        }
         return names[0].equals("PinnedVerdictsTest")
                 ? Files.readString(Path.of("../trial/src/test/resources/rounds/verdicts.txt"))
                 : method.replaceAll("doesNotContain\\([^)]*\\)|assertThat\\([^;]*isEmpty\\(\\)", "");
-    }
-
-    private static Set<String> allIds() {
-        Set<String> ids = idsGivenTo("failure|cause|note|loss|excused|inconclusive|finding|JobFinding");
-        ids.addAll(Accepted.IDS);
-        ids.add("inconclusive");
-        return ids;
-    }
-
-    @Test
-    void hasHeadingsForFailuresToLinkTo() {
-        assertThat(matches(HEADING, page))
-                .containsAll(idsGivenTo("failure|loss"))
-                .containsAll(Accepted.IDS);
-    }
-
-    /** The texts and constants in the first argument of these methods. */
-    private static Set<String> idsGivenTo(String methods) {
-        Set<String> ids = new TreeSet<>();
-        for (String source : SOURCES) {
-            matches("\\b(?:" + methods + ")\\(([^,()]*),", source).forEach(argument -> {
-                matches("\"" + ID + "\"", argument).forEach(ids::add);
-                matches("\\b([A-Z_]{2,})\\b", argument).forEach(name -> ids.addAll(valuesOf(name, source)));
-            });
-        }
-        return ids;
-    }
-
-    /** The value of a constant of this source, or else of any. */
-    private static List<String> valuesOf(String constant, String source) {
-        String declaration = "String " + constant + " = \"" + ID + "\"";
-        List<String> own = matches(declaration, source).toList();
-        return own.isEmpty()
-                ? SOURCES.stream().flatMap(other -> matches(declaration, other)).toList()
-                : own;
-    }
-
-    private static Stream<String> matches(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
     }
 }

@@ -718,13 +718,19 @@ public sealed interface Observation {
          * @param id stable, such as {@code two-at-once}; {@code docs/findings.md} lists them
          * @param kind {@link #FAILURE}, {@link #CAUSE} or {@link #NOTE}
          * @param duration how long it lasted, where that is known
+         * @param location of the block that it is about; empty if that is not known
          */
         public record Finding(
                 String id,
                 String kind,
                 String text,
                 @JsonProperty("durationNanos") Optional<Duration> duration,
-                Optional<Call> call) {
+                Optional<Call> call,
+                Optional<Location> location) {
+            public Finding(String id, String kind, String text, Optional<Duration> duration, Optional<Call> call) {
+                this(id, kind, text, duration, call, Optional.empty());
+            }
+
             /** One that is about no call. */
             public Finding(String id, String kind, String text, Optional<Duration> duration) {
                 this(id, kind, text, duration, Optional.empty());
@@ -744,8 +750,17 @@ public sealed interface Observation {
                 requireNonNull(kind, "kind");
                 requireNonNull(text, "text");
                 requireNonNull(duration, "duration");
+                requireNonNull(location, "location");
             }
         }
+
+        /**
+         * A line of a job file.
+         *
+         * @param file its name, as in {@link Details#file}
+         * @param line counted from 1
+         */
+        public record Location(String file, int line) {}
 
         /**
          * How a group with a single instance fared.
@@ -771,8 +786,17 @@ public sealed interface Observation {
          * @param stanza the setting to change, such as {@code shutdown_delay}
          * @param why it helps
          * @param lines the lines to add, inside the block that they belong to
+         * @param location of the block to change; empty if that is not known
          */
-        public record Advice(String stanza, String why, String lines) {}
+        public record Advice(String stanza, String why, String lines, Optional<Location> location) {
+            public Advice {
+                requireNonNull(location, "location");
+            }
+
+            public Advice(String stanza, String why, String lines) {
+                this(stanza, why, lines, Optional.empty());
+            }
+        }
     }
 
     /**

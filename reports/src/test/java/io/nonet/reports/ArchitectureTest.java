@@ -27,7 +27,7 @@ class ArchitectureTest {
                     "are of nonet, and neither of reports nor of what was observed",
                     type -> type.getPackageName().startsWith("io.nonet.")
                             && !type.getPackageName().startsWith("io.nonet.reports")
-                            && !type.getPackageName().equals("io.nonet.observe")))
+                            && !type.getPackageName().startsWith("io.nonet.observe")))
             .orShould()
             .dependOnClassesThat()
             .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..", "okhttp3..", "java.net..");

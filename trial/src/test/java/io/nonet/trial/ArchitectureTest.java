@@ -12,7 +12,10 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.RunningJob;
 
@@ -40,6 +43,14 @@ class ArchitectureTest {
                             "..internal.traffic",
                             "..internal.disturb")
                     .or(JavaClass.Predicates.belongToAnyOf(RunningJob.class, Timeline.class, Hidden.class)));
+
+    /** What they judged themselves, no saved round could replay. */
+    @ArchTest
+    static final ArchRule disturbancesOnlyRecord = noClasses()
+            .that()
+            .resideInAPackage("..internal.disturb")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(Finding.class, FindingType.class, Verdict.class));
 
     @ArchTest
     static void findsTheClasses(JavaClasses classes) {

@@ -14,46 +14,6 @@ import java.util.stream.Stream;
  * @param line in {@code nonet.yaml}
  */
 public record Accepted(List<String> findings, List<String> against, String text, String reason, int line) {
-    /** A dry run shows why the job cannot run. */
-    public static final String CANNOT_RUN = "cannot-run";
-
-    public static final String RENDER_FAILED = "render-failed";
-    public static final String NOT_STARTED = "not-started";
-    /** This computer lacks something that the job needs, such as an image. */
-    public static final String UNSUPPORTED = "unsupported";
-
-    /** Those that are about a job, and so are there again in the next run. A busy host or a failed cluster is not. */
-    public static final List<String> IDS = List.of(
-            CANNOT_RUN,
-            RENDER_FAILED,
-            NOT_STARTED,
-            UNSUPPORTED,
-            "failed-requests",
-            "outage",
-            "not-back",
-            "unhealthy",
-            "cannot-restart",
-            "not-replaced",
-            "replaced",
-            "stuck-drain",
-            "stuck-update",
-            "left-over",
-            "template-gave-up",
-            "writes-lost",
-            "changed-port",
-            "removed-service",
-            "bad-release-accepted",
-            "not-reverted",
-            "data-left-behind",
-            "data-not-used",
-            "data-shrunk",
-            "check-failed",
-            "dependency",
-            "missing-service",
-            "not-checked",
-            "not-shown",
-            "skipped");
-
     static final List<String> DISTURBANCES =
             Stream.of(Disturbance.values()).map(Disturbance::label).toList();
 

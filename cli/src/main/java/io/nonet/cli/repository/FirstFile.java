@@ -1,6 +1,7 @@
 package io.nonet.cli.repository;
 
 import io.nonet.cli.command.Table;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.DryRun;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,7 +84,7 @@ public record FirstFile(List<Examined> files) {
                     .map(FindingText::partOf)
                     .distinct()
                     .flatMap(part -> new Accepted(
-                                    List.of(Accepted.CANNOT_RUN),
+                                    List.of(FindingType.CANNOT_RUN.id()),
                                     List.of(),
                                     part,
                                     "It was so when nonet init wrote this file.",

@@ -4,6 +4,7 @@ import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.repository.JobKey.Shape;
 import io.nonet.cli.repository.Setting.Given;
 import io.nonet.cli.repository.Setting.Source;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
@@ -168,7 +169,7 @@ final class JobsReader {
         StringBuilder text = new StringBuilder();
         StringBuilder reason = new StringBuilder();
         Map<String, Value> parts = new LinkedHashMap<>();
-        parts.put("finding", texts(id -> findings.add(oneOf(Accepted.IDS, id))));
+        parts.put("finding", texts(id -> findings.add(oneOf(FindingType.acceptableIds(), id))));
         parts.put("against", texts(label -> against.add(oneOf(Accepted.DISTURBANCES, label))));
         parts.put("text", yaml.text(text::append));
         parts.put("reason", yaml.textOrNothing(reason::append));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.repository.JobKey.Shape;
+import io.nonet.observe.internal.FindingType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,7 +23,7 @@ public final class JobsSchema {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Accepted.IDS.forEach(schema.withArray("/definitions/finding/enum")::add);
+        FindingType.acceptableIds().forEach(schema.withArray("/definitions/finding/enum")::add);
         Accepted.DISTURBANCES.forEach(schema.withArray("/definitions/disturbance/enum")::add);
         ObjectNode defaults = schema.withObject("/properties/defaults/properties");
         keys.forEach(key -> defaults.set(key.name(), of(key)));

@@ -2,6 +2,7 @@ package io.nonet.cli.repository;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
@@ -42,7 +43,7 @@ public record UnusedAccepts(List<JobEntry> jobs, List<Setting> given, Map<String
                 if (accepting.get(0).name().equals(job.name())
                         && accepting.stream().allMatch(one -> isGone(one, accepted, id))) {
                     report = report.with(new JobFinding(
-                            "unused-accept",
+                            FindingType.UNUSED_ACCEPT.id(),
                             Kind.WARNING,
                             report.steps().get(0),
                             "The accepted finding " + id
@@ -70,24 +71,30 @@ public record UnusedAccepts(List<JobEntry> jobs, List<Setting> given, Map<String
 
         boolean hasStarted = !report.steps().contains(JobReport.DRY_RUN)
                 && report.findings(JobReport.START).isEmpty();
-        return switch (id) {
-            case Accepted.RENDER_FAILED ->
-                report.findings().stream().noneMatch(one -> one.id().equals(Accepted.CANNOT_RUN));
-            case Accepted.CANNOT_RUN ->
+        FindingType type = FindingType.of(id).orElseThrow();
+        return switch (type) {
+            case RENDER_FAILED ->
+                report.findings().stream().noneMatch(one -> one.id().equals(FindingType.CANNOT_RUN.id()));
+            case CANNOT_RUN ->
                 report.findings().stream()
                         .filter(one -> !one.isOfDisturbance() && one.kind() != Kind.WARNING)
                         .allMatch(one -> one.id().equals(id) && !one.isOpen());
-            case Accepted.NOT_STARTED, Accepted.UNSUPPORTED -> hasStarted;
-            default ->
-                hasStarted
-                        && (accepted.against().isEmpty()
-                                ? given.stream()
-                                                .noneMatch(setting ->
-                                                        setting.key().name().equals("against"))
-                                        && (!report.steps().contains(JobReport.START) || id.equals("missing-service"))
-                                : report.steps().containsAll(accepted.against()))
-                        && report.findings().stream()
-                                .noneMatch(one -> one.kind() == Kind.DOUBT && accepted.coversStep(one.step()));
+            case NOT_STARTED, UNSUPPORTED -> hasStarted;
+            default -> hasStarted && hasTried(report, accepted, type) && !hasDoubt(report, accepted);
         };
+    }
+
+    /** Whether all disturbances have run in which the finding is accepted. A missing service shows at the start already. */
+    private boolean hasTried(JobReport report, Accepted accepted, FindingType type) {
+        if (!accepted.against().isEmpty()) {
+            return report.steps().containsAll(accepted.against());
+        }
+        boolean wasDisturbed = !report.steps().contains(JobReport.START);
+        return given.stream().noneMatch(setting -> setting.key().name().equals("against"))
+                && (wasDisturbed || type == FindingType.MISSING_SERVICE);
+    }
+
+    private static boolean hasDoubt(JobReport report, Accepted accepted) {
+        return report.findings().stream().anyMatch(one -> one.kind() == Kind.DOUBT && accepted.coversStep(one.step()));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
@@ -36,7 +37,10 @@ final class DryRunOutput {
         add(lines, "made up", run.substitutes().madeUp());
         add(lines, "note", run.notes());
         for (Advice change : run.advice()) {
-            add(lines, "advice, not tried", List.of(change.stanza() + ": " + change.why()));
+            add(
+                    lines,
+                    "advice, not tried",
+                    List.of(change.stanza() + Survival.where(change.location()) + ": " + change.why()));
             change.lines().lines().forEach(line -> lines.add("      " + line));
         }
         lines.add("");
@@ -83,7 +87,8 @@ final class DryRunOutput {
                     .put("stanza", change.stanza())
                     .put("why", change.why())
                     .put("lines", change.lines())
-                    .put("tried", false));
+                    .put("tried", false)
+                    .setAll(TryOutput.json(change.location())));
         }
         return json;
     }

@@ -4,8 +4,11 @@ import io.nonet.cli.command.InputFile;
 import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cli.repository.Changes;
 import io.nonet.jobs.internal.edit.AdviceLines;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.outline.NamedLines;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.reports.model.JobFinding.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,15 +16,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the lines that a finding is about.
  *
- * <p>Nomad's parser and Nonet's advice name lines exactly. Other messages only name settings and values, or a block. A new failure of a job
+ * <p>Nomad's parser and the lines of advice lead to a setting exactly, and findings have their blocks. Other messages only name settings and
+ * values. A new failure of a job
  * whose file has changed is most likely due to that change, so a changed line comes before all that is only guessed.
  *
  * @param root of the repository
@@ -37,7 +39,6 @@ record FindingPlaces(
         boolean areTemplates,
         Optional<Place> entry,
         Optional<Changes> changes) {
-    private static final Pattern BLOCK = Pattern.compile("\\bline (\\d{1,9})\\b");
     /** An error of Nomad's parser in a file of variables. */
     private static final Pattern OTHER_FILE = Pattern.compile("(?m)(?:^|: )(/[^:\\p{Cc}]+):(\\d{1,9}),\\d");
 
@@ -79,21 +80,25 @@ record FindingPlaces(
      * @param isNew whether a change may be its cause
      */
     List<Place> ofMessage(String file, String message, boolean isNew) {
-        return find(file, message, List.of(), text -> NamedLines.in(text, message), isNew);
+        return find(file, message, List.of(), Origin.linesIn(message), isNew);
     }
 
-    /** For the result of a disturbance. Its words name requests, and no settings. */
-    List<Place> ofAdvice(String file, String message, List<Advice> advice, boolean isNew) {
-        return find(file, message, advice, text -> List.of(), isNew);
+    /** For the result of a disturbance. */
+    List<Place> ofRound(String file, List<Finding> findings, List<Advice> advice, boolean isNew) {
+        List<Integer> blocks = Stream.concat(
+                        advice.stream().map(Advice::location), findings.stream().map(Finding::location))
+                .flatMap(Optional::stream)
+                .map(Location::line)
+                .toList();
+        return find(file, "", advice, blocks, isNew);
     }
 
-    private List<Place> find(
-            String file, String message, List<Advice> advice, Function<String, List<Integer>> guess, boolean isNew) {
+    /** @param blocks the lines of those that it is about */
+    private List<Place> find(String file, String message, List<Advice> advice, List<Integer> blocks, boolean isNew) {
         List<Path> named = paths.stream()
                 .filter(path -> (file.isEmpty() ? message : file)
                         .contains(folder.relativize(path).toString()))
                 .toList();
-        String withAdvice = advice.stream().map(Advice::why).collect(Collectors.joining(" ", message + " ", ""));
         List<Candidate> candidates = new ArrayList<>();
         for (Path path : named.isEmpty() ? paths : named) {
             text(path).ifPresent(text -> {
@@ -101,10 +106,9 @@ record FindingPlaces(
                         Pattern.compile(Pattern.quote(String.valueOf(path.getFileName())) + ":(\\d{1,9})[,:]"),
                         message));
                 advice.forEach(change -> exact.addAll(AdviceLines.in(text, change.lines())));
-                List<Integer> guessed = guess.apply(text);
-                List<Integer> changed = changes.filter(any -> isNew)
-                        .map(known -> known.lines(path))
-                        .orElse(List.of());
+                List<Integer> guessed = NamedLines.in(text, message);
+                List<Integer> changed =
+                        isNew && changes.isPresent() ? changes.get().lines(path) : List.of();
                 int last = (int) Math.max(1, text.lines().count());
                 BiConsumer<Evidence, List<Integer>> add = (evidence, lines) -> lines.forEach(line -> candidates.add(
                         new Candidate(evidence, new Place(fromRoot(path), Math.max(1, Math.min(line, last))))));
@@ -116,7 +120,7 @@ record FindingPlaces(
                 add.accept(Evidence.EXACT, exact);
                 add.accept(changed.size() <= FEW_CHANGES ? Evidence.ONE_OF_FEW_CHANGES : Evidence.CHANGED, changed);
                 add.accept(Evidence.GUESSED, guessed);
-                add.accept(Evidence.BLOCK, numbers(BLOCK, withAdvice));
+                add.accept(Evidence.BLOCK, areTemplates ? List.of() : blocks);
                 add.accept(Evidence.JOB, List.of(NamedLines.ofJob(text)));
             });
         }

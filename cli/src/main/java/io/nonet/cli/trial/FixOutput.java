@@ -10,6 +10,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,8 +54,8 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
             String subject = advice.stanza() + " in "
                     + TryOutput.shown(files.get(one.change().file()), workingDirectory) + ": ";
             if (fate == Fate.KEPT) {
-                // It may tell of more to do, such as a volume on a client. Its line is one of an earlier copy.
-                lines.addAll(TryOutput.wrap(subject + advice.why().replaceFirst(" See line \\d+\\.$", "")));
+                // It may tell of more to do, such as a volume on a client.
+                lines.addAll(TryOutput.wrap(subject + advice.why()));
                 lines.addAll(TryOutput.wrap(one.reason()));
             } else {
                 lines.addAll(TryOutput.wrap(subject + one.reason()));
@@ -84,8 +85,7 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
 
     private static String failure(JobTried result) {
         return result.findings().stream()
-                .filter(finding ->
-                        !finding.kind().equals(Finding.NOTE) || finding.id().equals("pinned"))
+                .filter(finding -> !finding.kind().equals(Finding.NOTE) || FindingType.PINNED.matches(finding))
                 .map(finding -> finding.text().replaceFirst("(?<![.])$", "."))
                 .collect(Collectors.joining(" "));
     }

@@ -4,6 +4,7 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.jobs.internal.edit.NotEditableException;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
@@ -186,13 +187,15 @@ final class FixTrials {
         if (failed.isEmpty() || !result.survived()) {
             return outcome;
         }
+        String reason = "The job survived this trial, but the same files failed in an earlier one: " + failed + ".";
         return new TrialOutcome(
                 new TrialResult(
                         Verdict.INCONCLUSIVE,
-                        "The job survived this trial, but the same files failed in an earlier one: " + failed + ".",
+                        reason,
                         result.disturbances(),
                         result.warnings(),
-                        result.substitutes()),
+                        result.substitutes(),
+                        List.of(FindingType.INCONCLUSIVE.finding(reason))),
                 outcome.setting(),
                 outcome.page(),
                 ExitCode.INCONCLUSIVE,
@@ -207,8 +210,7 @@ final class FixTrials {
                     List.of(one.disturbance(), Survival.job(one)),
                     one,
                     (old, now) -> Improvement.isConclusive(old)
-                                    && (!Improvement.isConclusive(now)
-                                            || Improvement.gravity(old) > Improvement.gravity(now))
+                                    && (!Improvement.isConclusive(now) || Improvement.isGraver(old, now))
                             ? old
                             : now);
         }

@@ -1,11 +1,12 @@
 package io.nonet.cli.trial;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** How a job fares with a change, compared with how it fared without. Of several results, the one that is listed first here counts. */
@@ -20,10 +21,6 @@ enum Improvement {
     UNKNOWN,
     NONE;
 
-    private static final Set<String> LOSSES = Set.of("writes-lost", "data-left-behind", "data-not-used", "data-shrunk");
-    /** The failures that end by themselves. */
-    private static final Set<String> PASSING = Set.of("failed-requests", "outage", "check-failed", "dependency");
-
     /** Two runs of one file differ, too. An outage must shrink to a half and by this much. */
     private static final Duration CLEAR_TIME = Duration.ofSeconds(5);
     /** And the failed requests to a quarter and by this many. */
@@ -35,7 +32,7 @@ enum Improvement {
             return UNKNOWN;
         }
         if (gravity(with) != gravity(without)) {
-            return gravity(with) < gravity(without) ? BETTER : WORSE;
+            return isGraver(without, with) ? BETTER : WORSE;
         }
         return isMilder(with, without) == isMilder(without, with)
                 ? NONE
@@ -54,19 +51,22 @@ enum Improvement {
         return result.verdict() == Verdict.PASSED || result.verdict() == Verdict.FAILED || result.cameBackUnchecked();
     }
 
-    /** From 0 for no failure to 3 for lost data. */
-    static int gravity(JobTried result) {
-        return result.verdict() != Verdict.FAILED
-                ? 0
-                : result.findings().stream()
-                        .filter(finding -> finding.kind().equals(Finding.FAILURE))
-                        .mapToInt(finding -> LOSSES.contains(finding.id()) ? 3 : PASSING.contains(finding.id()) ? 1 : 2)
-                        .max()
-                        .orElse(1);
+    /** That of its gravest failure. */
+    private static Gravity gravity(JobTried result) {
+        if (result.verdict() != Verdict.FAILED) {
+            return Gravity.DETAIL;
+        }
+        return result.findings().stream()
+                .map(FindingType::gravityOf)
+                .reduce(Gravity.PASSING, BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    static boolean isGraver(JobTried one, JobTried other) {
+        return gravity(one).compareTo(gravity(other)) < 0;
     }
 
     static boolean losesData(JobTried result) {
-        return gravity(result) == 3;
+        return gravity(result) == Gravity.LOSS;
     }
 
     private static boolean isMilder(JobTried one, JobTried other) {

@@ -6,29 +6,32 @@ import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.Changes;
 import io.nonet.cli.repository.FindingText;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.RepositoryReport;
-import io.nonet.reports.model.TrialSummary;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.run.Ending;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,23 +44,6 @@ import java.util.stream.Stream;
  */
 record JobFindings(
         String name, FindingPlaces places, List<Accepted> accepted, String firstStep, List<String> notChecked) {
-    /** The host, the cluster or Nonet has failed. Nobody can accept that. */
-    static final String INCONCLUSIVE = "inconclusive";
-
-    private static final String MISSING_SERVICE = "missing-service";
-
-    /** The ids of the notes that explain an inconclusive result, and their findings. The first that a result has counts. */
-    private static final List<Map.Entry<String, String>> DOUBTS = List.of(
-            Map.entry(Findings.CLUSTER_TROUBLE, INCONCLUSIVE),
-            Map.entry("control-failed", INCONCLUSIVE),
-            Map.entry("image-pull", INCONCLUSIVE),
-            Map.entry(Findings.SKIPPED, Findings.SKIPPED),
-            Map.entry(MISSING_SERVICE, MISSING_SERVICE),
-            Map.entry(Findings.NOT_SHOWN, Findings.NOT_SHOWN),
-            Map.entry("not-hit", Findings.NOT_SHOWN),
-            Map.entry(Findings.WORK_NOT_CHECKED, Finding.NOT_CHECKED),
-            Map.entry(Finding.NOT_CHECKED, Finding.NOT_CHECKED));
-
     /** The report of a dry run of the files on the command line. */
     static RepositoryReport ofFiles(CliContext context, List<DryRun> runs) {
         Path folder = context.workingDirectory();
@@ -110,31 +96,26 @@ record JobFindings(
 
     /** That of a job whose settings or files cannot be read. The finding is at its entry. */
     JobReport unreadable(String reason) {
-        JobFinding finding = new JobFinding(
-                Accepted.CANNOT_RUN,
-                Kind.FAILURE,
-                firstStep,
-                reason,
-                List.of(places.ofEntry()),
-                List.of(),
-                reason(Accepted.CANNOT_RUN, firstStep, reason));
+        JobFinding finding =
+                finding(FindingType.CANNOT_RUN, firstStep, reason, List.of(), isNew -> List.of(places.ofEntry()));
         return withoutRun("cannot run", List.of(finding), List.of());
     }
 
-    JobReport refused(String id, String reason) {
-        return id.equals(Accepted.UNSUPPORTED)
-                ? withoutRun(id, List.of(first(id, Kind.DOUBT, "", reason)), List.of())
-                : withoutRun(
-                        id.equals(Accepted.RENDER_FAILED) ? "not rendered" : "cannot run",
-                        List.of(first(id, Kind.FAILURE, "", reason)),
-                        List.of());
+    JobReport refused(FindingType type, String reason) {
+        String result =
+                switch (type) {
+                    case UNSUPPORTED -> "unsupported";
+                    case RENDER_FAILED -> "not rendered";
+                    default -> "cannot run";
+                };
+        return withoutRun(result, List.of(first(type, "", reason)), List.of());
     }
 
     JobReport of(List<DryRun> runs) {
         List<JobFinding> findings = runs.stream()
                 .flatMap(run -> run.missing().stream()
                         .flatMap(lack -> FindingText.errors(lack).stream())
-                        .map(lack -> first(Accepted.CANNOT_RUN, Kind.FAILURE, run.file(), lack)))
+                        .map(lack -> first(FindingType.CANNOT_RUN, run.file(), lack)))
                 .toList();
         boolean hasStandIns = runs.stream().anyMatch(run -> run.substitutes().standIns());
         return findings.isEmpty()
@@ -143,16 +124,9 @@ record JobFindings(
                         findings,
                         Stream.concat(
                                         Stream.of("whether the job starts: a dry run launches no cluster"),
-                                        runs.stream().flatMap(run -> madeUpFiles(run.substitutes())))
+                                        runs.stream().flatMap(run -> run.substitutes().notChecked().stream()))
                                 .toList())
                 : withoutRun("cannot run", findings, List.of());
-    }
-
-    /** Without them Nomad itself would not parse the job. */
-    private static Stream<String> madeUpFiles(Substitutes substitutes) {
-        return substitutes.madeUp().stream()
-                .filter(thing -> thing.startsWith("the file "))
-                .map(file -> file + ", and was made up");
     }
 
     private JobReport withoutRun(String result, List<JobFinding> findings, List<String> gaps) {
@@ -173,7 +147,12 @@ record JobFindings(
         List<JobFinding> findings = new ArrayList<>();
         if (!result.survived()) {
             Survival.byDisturbance(result.disturbances()).forEach(jobs -> findings.addAll(ofDisturbance(jobs)));
-            ofTheRest(outcome, findings.isEmpty()).ifPresent(findings::add);
+            List<Finding> others = findings.isEmpty() && result.otherFindings().isEmpty()
+                    ? new Ending(result.verdict(), result.reason())
+                            .result(List.of(), List.of())
+                            .otherFindings()
+                    : result.otherFindings();
+            others.forEach(one -> findings.add(first(typeOf(one), "", one.text())));
         }
         Set<String> steps = new LinkedHashSet<>();
         if (result.disturbances().isEmpty() || findings.stream().anyMatch(one -> !one.isOfDisturbance())) {
@@ -188,11 +167,7 @@ record JobFindings(
                 List.copyOf(steps),
                 findings,
                 Optional.empty(),
-                Stream.of(
-                                notChecked.stream(),
-                                TryOutput.notChecked(result, outcome.setting()).stream(),
-                                madeUpFiles(result.substitutes()))
-                        .flatMap(some -> some)
+                Stream.concat(notChecked.stream(), TryOutput.notChecked(result, outcome.setting()).stream())
                         .toList(),
                 outcome.page()
                         .filter(page -> page.endsWith("report.html"))
@@ -208,111 +183,77 @@ record JobFindings(
             if (one.verdict() == Verdict.FAILED) {
                 findings.addAll(failures(one));
             } else if (one.verdict() != Verdict.PASSED
-                    && (isUnchecked || !one.cameBackUnchecked() || Findings.has(one, Findings.WORK_NOT_CHECKED))) {
-                String id = DOUBTS.stream()
-                        .filter(doubt -> Findings.has(one, doubt.getKey()))
-                        .map(Map.Entry::getValue)
-                        .findFirst()
-                        .orElse(INCONCLUSIVE);
-                findings.add(finding(id, Kind.DOUBT, one, one.reason()));
+                    && (isUnchecked || !one.cameBackUnchecked() || FindingType.WORK_NOT_CHECKED.isIn(one))) {
+                FindingType question = one.findings().stream()
+                        .flatMap(finding -> typeOf(finding).question().stream())
+                        .min(Comparator.naturalOrder())
+                        .orElse(FindingType.INCONCLUSIVE);
+                findings.add(finding(
+                        question,
+                        one,
+                        one.reason(),
+                        one.findings().stream().filter(question::matches).toList()));
             }
         }
         return findings;
     }
 
-    /** One for each id, with the causes. */
+    private static FindingType typeOf(Finding finding) {
+        return FindingType.of(finding.id()).orElseThrow();
+    }
+
+    /** One for each type, with the causes. */
     private List<JobFinding> failures(JobTried tried) {
-        Map<String, List<String>> texts = new LinkedHashMap<>();
-        tried.findings().stream()
-                .filter(one -> one.kind().equals(Finding.FAILURE))
-                .forEach(one -> texts.computeIfAbsent(one.id(), any -> new ArrayList<>())
-                        .add(one.text()));
-        if (texts.isEmpty()) {
-            return List.of(finding("not-survived", Kind.FAILURE, tried, tried.reason()));
+        Map<FindingType, List<Finding>> byType = ofKind(Finding.FAILURE, tried)
+                .collect(Collectors.groupingBy(JobFindings::typeOf, LinkedHashMap::new, Collectors.toList()));
+        if (byType.isEmpty()) {
+            return List.of(finding(FindingType.NOT_SURVIVED, tried, tried.reason(), List.of()));
         }
-        List<String> causes = tried.findings().stream()
-                .filter(one -> one.kind().equals(Finding.CAUSE))
-                .map(Finding::text)
-                .toList();
-        return texts.entrySet().stream()
-                .map(own -> finding(
-                        own.getKey(),
-                        Kind.FAILURE,
-                        tried,
-                        Stream.concat(own.getValue().stream(), causes.stream()).collect(Collectors.joining("\n"))))
-                .toList();
+        List<JobFinding> findings = new ArrayList<>();
+        byType.forEach((type, own) -> {
+            List<Finding> parts =
+                    Stream.concat(own.stream(), ofKind(Finding.CAUSE, tried)).toList();
+            findings.add(
+                    finding(type, tried, parts.stream().map(Finding::text).collect(Collectors.joining("\n")), parts));
+        });
+        return findings;
     }
 
-    /**
-     * What the results of the disturbances do not tell: the job has not started, or something that was asked for was not done.
-     *
-     * @param isAll whether nothing else explains the verdict
-     */
-    private Optional<JobFinding> ofTheRest(TrialOutcome outcome, boolean isAll) {
-        TrialResult result = outcome.result();
-        String rest = TrialSummary.untold(result.disturbances(), result.reason())
-                .filter(line -> !line.startsWith("Stand-ins ran")
-                        && result.disturbances().stream()
-                                .noneMatch(one -> one.reason().contains(line)))
-                .collect(Collectors.joining("\n"));
-        if (!isAll && rest.isBlank()) {
-            return Optional.empty();
-        }
-        String text = rest.isBlank() ? result.reason() : rest;
-        boolean hasFailedRound = result.disturbances().stream().anyMatch(one -> one.verdict() == Verdict.FAILED);
-        if (outcome.exitCode() == ExitCode.USAGE || (result.verdict() == Verdict.FAILED && !hasFailedRound)) {
-            boolean hasCluster = outcome.page().isPresent();
-            return Optional.of(first(hasCluster ? Accepted.NOT_STARTED : Accepted.CANNOT_RUN, Kind.FAILURE, "", text));
-        }
-        String id = outcome.exitCode() == ExitCode.UNUSABLE
-                ? Accepted.UNSUPPORTED
-                : result.verdict() == Verdict.VACUOUS ? Findings.SKIPPED : doubt(text);
-        return Optional.of(first(id, Kind.DOUBT, "", text));
-    }
-
-    /** The end of a trial has only its words. Those that this does not know cannot be accepted. */
-    private static String doubt(String reason) {
-        if (reason.contains("may not be to blame")) {
-            return INCONCLUSIVE;
-        }
-        if (reason.contains("which nobody provides")) {
-            return MISSING_SERVICE;
-        }
-        return reason.contains("was not asked through") && !reason.contains("Not tried")
-                ? Findings.NOT_SHOWN
-                : INCONCLUSIVE;
+    private static Stream<Finding> ofKind(String kind, JobTried tried) {
+        return tried.findings().stream().filter(one -> one.kind().equals(kind));
     }
 
     /** @param file its name; empty if it is not known */
-    private JobFinding first(String id, Kind kind, String file, String text) {
-        Optional<String> reason = reason(id, firstStep, text);
-        return new JobFinding(
-                id,
-                kind,
-                firstStep,
-                text,
-                places.ofMessage(file, text, reason.isEmpty() && kind == Kind.FAILURE),
-                List.of(),
-                reason);
+    private JobFinding first(FindingType type, String file, String text) {
+        return finding(type, firstStep, text, List.of(), isNew -> places.ofMessage(file, text, isNew));
     }
 
-    private JobFinding finding(String id, Kind kind, JobTried tried, String text) {
-        Optional<String> reason = reason(id, tried.disturbance(), text);
+    /** @param parts what the judge has found for it */
+    private JobFinding finding(FindingType type, JobTried tried, String text, List<Finding> parts) {
         String file = tried.details().map(Details::file).orElse("");
-        return new JobFinding(
-                id,
-                kind,
+        return finding(
+                type,
                 tried.disturbance(),
                 text,
-                places.ofAdvice(file, text, tried.advice(), reason.isEmpty() && kind == Kind.FAILURE),
                 tried.advice(),
-                reason);
+                isNew -> places.ofRound(file, parts, tried.advice(), isNew));
     }
 
-    private Optional<String> reason(String id, String step, String text) {
-        return accepted.stream()
-                .filter(one -> one.covers(id, step, text))
+    /** @param where gets whether a change may be its cause */
+    private JobFinding finding(
+            FindingType type, String step, String text, List<Advice> advice, Function<Boolean, List<Place>> where) {
+        Optional<String> reason = accepted.stream()
+                .filter(one -> one.covers(type.id(), step, text))
                 .map(Accepted::reason)
                 .findFirst();
+        boolean isFailure = type.gravity().isFailure();
+        return new JobFinding(
+                type.id(),
+                isFailure ? Kind.FAILURE : Kind.DOUBT,
+                step,
+                text,
+                where.apply(isFailure && reason.isEmpty()),
+                advice,
+                reason);
     }
 }

@@ -11,6 +11,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.OldVersions;
 import io.nonet.trial.internal.run.Selection;

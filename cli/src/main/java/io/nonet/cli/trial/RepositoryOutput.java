@@ -9,6 +9,7 @@ import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.FindingText;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
@@ -92,8 +93,9 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
     private static List<String> toAccept(List<JobFinding> findings) {
         Map<List<String>, List<String>> steps = new LinkedHashMap<>();
         for (JobFinding one : findings) {
-            if (one.isOpen() && Accepted.IDS.contains(one.id())) {
-                String text = List.of(Accepted.CANNOT_RUN, Accepted.UNSUPPORTED).contains(one.id())
+            FindingType type = FindingType.of(one.id()).orElseThrow();
+            if (one.isOpen() && type.canBeAccepted()) {
+                String text = type == FindingType.CANNOT_RUN || type == FindingType.UNSUPPORTED
                         ? FindingText.partOf(one.text())
                         : "";
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.Changes;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.UnusedAccepts;
 import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
@@ -69,8 +69,8 @@ final class RepositoryResults {
         add(findings(entry, List.of()).unreadable(reason));
     }
 
-    void refused(JobEntry entry, String id, String reason) {
-        add(findings(entry, List.of()).refused(id, reason));
+    void refused(JobEntry entry, FindingType type, String reason) {
+        add(findings(entry, List.of()).refused(type, reason));
     }
 
     synchronized void examined(RepositoryJob job, List<DryRun> runs) {
@@ -104,7 +104,7 @@ final class RepositoryResults {
     /** Whether a job has no verdict, for a reason that is not its own. */
     synchronized boolean isUnexplained(RepositoryJob job) {
         return requireNonNull(reports.get(job.entry.name())).findings().stream()
-                .anyMatch(finding -> finding.id().equals(JobFindings.INCONCLUSIVE));
+                .anyMatch(finding -> finding.id().equals(FindingType.INCONCLUSIVE.id()));
     }
 
     synchronized Optional<TrialOutcome> trialOf(JobReport job) {
@@ -144,6 +144,6 @@ final class RepositoryResults {
     }
 
     private static boolean isUnsupported(JobReport job) {
-        return job.findings().stream().anyMatch(one -> one.isOpen() && one.id().equals(Accepted.UNSUPPORTED));
+        return job.findings().stream().anyMatch(one -> one.isOpen() && one.id().equals(FindingType.UNSUPPORTED.id()));
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.InputFile.WrongFileException;
-import io.nonet.cli.repository.Accepted;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.Render;
 import io.nonet.cli.test.JobCluster;
@@ -17,6 +16,7 @@ import io.nonet.docker.LoneMachine;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Page;
 import io.nonet.reports.model.RepositoryReport;
 import io.nonet.scenarios.trial.DryRun;
@@ -83,7 +83,7 @@ final class RepositoryRunner {
                 if (byVersion.size() == 1) {
                     throw e;
                 }
-                alike.forEach(one -> results.refused(one.job().entry, Accepted.UNSUPPORTED, Story.reason(e)));
+                alike.forEach(one -> results.refused(one.job().entry, FindingType.UNSUPPORTED, Story.reason(e)));
             }
         }
         new JobQueue(context, results, isVerbose)
@@ -117,7 +117,7 @@ final class RepositoryRunner {
             RepositoryJob job = new RepositoryJob(repository, entry, isDryRun);
             return Optional.of(new Read(job, job.readFiles(), job.baseTopology()));
         } catch (Render.FailedException e) {
-            results.refused(entry, Accepted.RENDER_FAILED, Story.reason(e));
+            results.refused(entry, FindingType.RENDER_FAILED, Story.reason(e));
         } catch (JobFileException
                 | WrongFileException
                 | ParameterException
@@ -125,7 +125,7 @@ final class RepositoryRunner {
                 | TopologyFileException e) {
             results.unreadable(entry, Story.reason(e));
         } catch (EnvironmentUnusableException e) {
-            results.refused(entry, Accepted.UNSUPPORTED, Story.reason(e));
+            results.refused(entry, FindingType.UNSUPPORTED, Story.reason(e));
         }
         return Optional.empty();
     }
@@ -166,7 +166,7 @@ final class RepositoryRunner {
             // So that a finding has the same words at all depths, by which it can be accepted.
             List<DryRun> runs = job.dryRun(read.files(), read.base(), machine);
             if (runs.stream().allMatch(DryRun::canRun)) {
-                results.refused(job.entry, Accepted.NOT_STARTED, Story.reason(e));
+                results.refused(job.entry, FindingType.NOT_STARTED, Story.reason(e));
             } else {
                 results.examined(job, runs);
             }

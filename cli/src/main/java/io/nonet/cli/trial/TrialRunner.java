@@ -226,6 +226,6 @@ final class TrialRunner {
                     .map(Step::description)
                     .forEach(warnings::add);
         }
-        return new TrialResult(verdict, hidden, tried, List.copyOf(warnings));
+        return new Ending(verdict, hidden).result(tried, List.copyOf(warnings));
     }
 }

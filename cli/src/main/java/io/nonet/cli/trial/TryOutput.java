@@ -8,6 +8,8 @@ import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.TrialSummary;
@@ -218,6 +220,7 @@ final class TryOutput {
             ofJobs.forEach(
                     one -> add(jobs.addObject().put("job", Survival.job(one)).put("file", file(one)), one));
         }
+        add(json.putArray("otherFindings"), result.otherFindings());
         result.warnings().forEach(json.putArray("warnings")::add);
         page.ifPresent(path -> json.put("report", path.toString()));
         return json;
@@ -235,22 +238,34 @@ final class TryOutput {
         one.advice().forEach(change -> advice.addObject()
                 .put("stanza", change.stanza())
                 .put("why", change.why())
-                .put("lines", change.lines()));
+                .put("lines", change.lines())
+                .setAll(json(change.location())));
         addCoverage(row, List.of(one));
-        ArrayNode findings = row.putArray("findings");
-        one.findings().forEach(finding -> findings.addObject()
-                .put("id", finding.id())
-                .put("kind", finding.kind())
-                .put("text", finding.text())
-                .put("from", finding.call().map(JobTried.Call::from).orElse(null))
-                .put("to", finding.call().map(JobTried.Call::to).orElse(null))
-                .put("seconds", seconds(finding.duration())));
+        add(row.putArray("findings"), one.findings());
         ArrayNode singles = row.putArray("singles");
         one.details().stream().flatMap(details -> details.singles().stream()).forEach(single -> singles.addObject()
                 .put("group", single.group())
                 .put("downForSeconds", seconds(Optional.of(single.downFor())))
                 .put("cameBack", single.cameBack())
                 .put("withData", single.withData().orElse(null)));
+    }
+
+    private static void add(ArrayNode list, List<Finding> findings) {
+        findings.forEach(finding -> list.addObject()
+                .put("id", finding.id())
+                .put("kind", finding.kind())
+                .put("text", finding.text())
+                .put("from", finding.call().map(JobTried.Call::from).orElse(null))
+                .put("to", finding.call().map(JobTried.Call::to).orElse(null))
+                .put("seconds", seconds(finding.duration()))
+                .setAll(json(finding.location())));
+    }
+
+    static ObjectNode json(Optional<Location> location) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("file", location.map(Location::file).orElse(null))
+                .put("line", location.map(Location::line).orElse(null));
     }
 
     private static void addCoverage(ObjectNode json, List<JobTried> tried) {

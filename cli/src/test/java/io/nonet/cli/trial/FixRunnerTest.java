@@ -16,11 +16,11 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Selection;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -357,7 +357,9 @@ class FixRunnerTest {
                         List.of(),
                         fared.failure().isEmpty()
                                 ? List.of()
-                                : List.of(Findings.failure(fared.failure(), "It failed.")),
+                                : List.of(FindingType.of(fared.failure())
+                                        .orElseThrow()
+                                        .finding("It failed.")),
                         List.of())));
     }
 }

@@ -8,11 +8,13 @@ import io.nonet.cli.repository.Changes;
 import io.nonet.cli.repository.FindingText;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.UnusedAccepts;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
@@ -22,6 +24,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TestingResults;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +62,7 @@ class JobFindingsTest {
             """;
 
     private static final Advice ONE_AT_A_TIME =
-            new Advice("update", "See line 6.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}");
+            new Advice("update", "Why.", "group \"web\" {\n  update {\n    max_parallel = 1\n  }\n}");
 
     private TestingRepository repository;
 
@@ -75,6 +78,27 @@ class JobFindingsTest {
 
         assertThat(report.status()).isEqualTo(Status.FAILED);
         assertThat(report.findings().get(0).place()).isEqualTo(new Place("web.nomad", 4));
+    }
+
+    @Test
+    void aFindingWithoutAdviceIsAtItsBlockWhateverItsWords() {
+        Finding outage = Findings.at(new Origin("", "web.nomad", 8), FindingType.OUTAGE.finding("See line 13."));
+
+        JobReport report = tried("", Verdict.FAILED, result("lost-client", Verdict.FAILED, List.of(outage), List.of()));
+
+        assertThat(report.findings().get(0).places()).containsExactly(new Place("web.nomad", 8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MISSING_SERVICE, It is reworded., ACCEPTED",
+        "INCONCLUSIVE, It looks up db which nobody provides., INCONCLUSIVE"
+    })
+    void theTypeOfAnEarlyEndDecidesWhetherItIsAcceptedAndNotItsWords(FindingType type, String words, Status status) {
+        TrialResult result = new Ending(Verdict.INCONCLUSIVE, words, type).result(List.of(), List.of());
+
+        assertThat(report("{finding: missing-service, reason: So.}", result).status())
+                .isEqualTo(status);
     }
 
     @ParameterizedTest
@@ -248,11 +272,19 @@ class JobFindingsTest {
     }
 
     private static JobTried failed(String disturbance, String id, Advice... advice) {
-        return result(disturbance, Verdict.FAILED, List.of(Findings.failure(id, "It was down.")), List.of(advice));
+        return result(
+                disturbance,
+                Verdict.FAILED,
+                List.of(FindingType.of(id).orElseThrow().finding("It was down.")),
+                List.of(advice));
     }
 
     private static JobTried doubtful(String id) {
-        return result("lost-client", Verdict.INCONCLUSIVE, List.of(Findings.note(id, "Who knows.")), List.of());
+        return result(
+                "lost-client",
+                Verdict.INCONCLUSIVE,
+                List.of(FindingType.of(id).orElseThrow().finding("Who knows.")),
+                List.of());
     }
 
     private static JobTried result(String disturbance, Verdict verdict, List<Finding> findings, List<Advice> advice) {

@@ -1,14 +1,15 @@
 package io.nonet.cli.trial;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.nonet.cli.command.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.nonet.cli.ReleasedJson;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.ReleasedJson;
+import io.nonet.cli.command.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the fourth release has read from a repository, and written about it. */
 class ReleasedRepositoryTest {
@@ -27,7 +28,9 @@ class ReleasedRepositoryTest {
     void everyKeyStillTakesItsValues() throws IOException {
         repository.write("nonet.yaml", Files.readString(SAMPLES.resolve("every-key.yaml")));
 
-        assertThat(repository.run("try", "--shard", "9/9")).as(repository.terminal::said).isEqualTo(ExitCode.OK);
+        assertThat(repository.run("try", "--shard", "9/9"))
+                .as(repository.terminal::said)
+                .isEqualTo(ExitCode.OK);
         assertThat(repository.chosenNames()).containsExactly("web", "other");
     }
 

@@ -47,10 +47,12 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     private static AdaptedJob parse(JobFile file, Function<JobFile, JobSpec> parser) {
         List<String> unset = new ArrayList<>();
         List<String> madeUp = new ArrayList<>();
+        List<String> notChecked = new ArrayList<>();
         String hcl = file.hcl();
         while (true) {
             try {
-                return new AdaptedJob(file, parser.apply(file.withText(hcl)), Substitutes.of(madeUp), unset);
+                return new AdaptedJob(
+                        file, parser.apply(file.withText(hcl)), new Substitutes(false, madeUp, notChecked), unset);
             } catch (JobFileException e) {
                 String error = e.reasonWithValues();
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
@@ -64,6 +66,8 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
                         madeUp.add("the file " + path + ", which is not in the job file's folder");
+                        notChecked.add(
+                                "the file " + path + ", which was made up. Without it Nomad cannot parse the job");
                         filled = filled.replaceAll(
                                 "\\bfile\\(\\s*\"(?:\\./)?" + Pattern.quote(path) + "\"\\s*\\)", "\"# placeholder\"");
                     }

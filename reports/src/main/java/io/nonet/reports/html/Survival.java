@@ -4,8 +4,10 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.TrialSummary;
 import io.nonet.reports.model.Words;
@@ -32,7 +34,8 @@ public final class Survival {
     private static final String ALL_JOBS = "all";
     private static final String NONE = "–";
 
-    private static final List<String> LEADING = List.of("plan", "bad-release", "downtime", "writes");
+    private static final List<FindingType> LEADING =
+            List.of(FindingType.PLAN, FindingType.BAD_RELEASE, FindingType.DOWNTIME, FindingType.WRITES);
 
     private Survival() {}
 
@@ -45,12 +48,9 @@ public final class Survival {
         return switch (tried.verdict()) {
             case PASSED -> "yes";
             case FAILED -> "no";
-            default -> tried.cameBackUnchecked() ? "not checked" : has(tried, "skipped") ? "skipped" : "not shown";
+            default ->
+                tried.cameBackUnchecked() ? "not checked" : FindingType.SKIPPED.isIn(tried) ? "skipped" : "not shown";
         };
-    }
-
-    private static boolean has(JobTried tried, String id) {
-        return tried.findings().stream().anyMatch(finding -> finding.id().equals(id));
     }
 
     /** {@code survived}, {@code not survived}, {@code came back, not checked}, {@code inconclusive} or {@code unsupported}. */
@@ -100,7 +100,7 @@ public final class Survival {
         JobTried worst = Collections.min(
                 jobs,
                 Comparator.comparing((JobTried one) -> one.verdict() != Verdict.FAILED)
-                        .thenComparing(one -> one.cameBackUnchecked() && !has(one, "work-not-checked"))
+                        .thenComparing(one -> one.cameBackUnchecked() && !FindingType.WORK_NOT_CHECKED.isIn(one))
                         .thenComparing(Survival::survived));
         List<JobTried> alike =
                 jobs.stream().filter(one -> word(one).equals(word(worst))).toList();
@@ -146,18 +146,19 @@ public final class Survival {
                                         || !single.cameBack()
                                         || single.withData().isPresent())
                                 .map(Survival::sentence),
-                        LEADING.stream().flatMap(id -> notes(tried, id::equals)))
+                        LEADING.stream().flatMap(type -> notes(tried, type::matches)))
                 .toList();
     }
 
     /** The other notes that the reason does not have. */
     public static List<String> remarks(JobTried tried) {
-        return notes(tried, id -> !LEADING.contains(id)).toList();
+        return notes(tried, note -> LEADING.stream().noneMatch(type -> type.matches(note)))
+                .toList();
     }
 
-    private static Stream<String> notes(JobTried tried, Predicate<String> byId) {
+    private static Stream<String> notes(JobTried tried, Predicate<Finding> which) {
         return tried.findings().stream()
-                .filter(finding -> finding.kind().equals(Finding.NOTE) && byId.test(finding.id()))
+                .filter(finding -> finding.kind().equals(Finding.NOTE) && which.test(finding))
                 .map(Finding::text)
                 .filter(text -> !tried.reason().contains(text));
     }
@@ -262,6 +263,12 @@ public final class Survival {
     /** Such as {@code 1.3 s}; a dash if it is not known. */
     public static String seconds(Optional<Duration> time) {
         return time.map(known -> Words.seconds(known.toNanos())).orElse(NONE);
+    }
+
+    /** Such as {@code  (web.nomad:6)}, with a space before it; empty if the line is not known. */
+    public static String where(Optional<Location> location) {
+        return location.map(known -> " (" + known.file().replaceFirst(".*/", "") + ":" + known.line() + ")")
+                .orElse("");
     }
 
     /** The advice from all trials, each once; that from failed trials comes first. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
@@ -34,7 +35,11 @@ public final class Sarif {
         for (String id : ids) {
             ObjectNode rule = rules.addObject().put("id", id);
             rule.putObject("shortDescription").put("text", "Nomad job: " + id);
-            rule.putObject("help").put("text", "Nonet's manual says what to do about " + id + ", in docs/findings.md.");
+            FindingType.of(id).ifPresent(type -> {
+                rule.putObject("fullDescription").put("text", text(FindingType.plain(type.meaning())));
+                rule.putObject("help")
+                        .put("text", text(FindingType.plain(type.remedy()) + " See " + type.page() + "."));
+            });
         }
         ArrayNode results = run.putArray("results");
         report.jobs().forEach(job -> job.findings()

@@ -2,6 +2,7 @@ package io.nonet.reports.model;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -48,9 +49,7 @@ public final class TrialSummary {
         return jobs.stream().anyMatch(job -> job.verdict() == Verdict.PASSED)
                 && jobs.stream()
                         .allMatch(job -> job.verdict() == Verdict.PASSED
-                                || (job.cameBackUnchecked()
-                                        && job.findings().stream()
-                                                .noneMatch(note -> note.id().equals("work-not-checked"))));
+                                || (job.cameBackUnchecked() && !FindingType.WORK_NOT_CHECKED.isIn(job)));
     }
 
     /** Whether a text has the reason of a result that is no yes. */

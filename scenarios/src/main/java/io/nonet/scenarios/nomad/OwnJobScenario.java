@@ -8,7 +8,9 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.ClusterStory;
@@ -79,7 +81,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     private static boolean cameBack(JobTried result) {
         return result.verdict() == Verdict.PASSED
                 || result.cameBackUnchecked()
-                || result.findings().stream().anyMatch(finding -> finding.id().equals("missing-service"));
+                || FindingType.MISSING_SERVICE.isIn(result);
     }
 
     /** A scenario prints only the reason. */

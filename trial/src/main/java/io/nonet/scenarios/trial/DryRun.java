@@ -70,7 +70,8 @@ public record DryRun(
         UnaryOperator<List<String>> hidden =
                 texts -> texts.stream().map(file::withoutSecrets).toList();
         List<Advice> advice = JobAdvice.forFile(model, Placement.scheduler(topology)).stream()
-                .map(change -> new Advice(change.stanza(), change.why(), file.withoutSecrets(change.lines())))
+                .map(change -> new Advice(
+                        change.stanza(), change.why(), file.withoutSecrets(change.lines()), change.location()))
                 .toList();
         Substitutes substitutes = job.substitutesOn(cluster.topology());
         return new DryRun(

@@ -18,14 +18,30 @@ import java.util.List;
  * @param disturbances one result for each disturbance and job, in the order of {@link Disturbance}
  * @param warnings without repeats
  * @param substitutes what ran in place of things that the jobs name
+ * @param otherFindings those that belong to no disturbance, such as that a job did not start
  */
 public record TrialResult(
-        Verdict verdict, String reason, List<JobTried> disturbances, List<String> warnings, Substitutes substitutes) {
+        Verdict verdict,
+        String reason,
+        List<JobTried> disturbances,
+        List<String> warnings,
+        Substitutes substitutes,
+        List<Finding> otherFindings) {
     public TrialResult {
         requireNonNull(verdict, "verdict");
         requireNonNull(reason, "reason");
         disturbances = List.copyOf(disturbances);
         warnings = List.copyOf(warnings);
+        otherFindings = List.copyOf(otherFindings);
+    }
+
+    public TrialResult(
+            Verdict verdict,
+            String reason,
+            List<JobTried> disturbances,
+            List<String> warnings,
+            Substitutes substitutes) {
+        this(verdict, reason, disturbances, warnings, substitutes, List.of());
     }
 
     /** The result of jobs that ran as their files say. */

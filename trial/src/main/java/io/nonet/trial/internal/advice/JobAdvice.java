@@ -12,10 +12,10 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class JobAdvice {
             new Rule(
                     "shutdown_delay",
                     "Keep tasks running for a while after Nomad removes their service from Consul. Requests failed"
-                            + " because clients still used the addresses of stopped instances.",
+                            + " because callers still used the addresses of stopped instances.",
                     (symptoms, group) ->
                             symptoms.failedBesideOthers(group) && !group.block().delaysShutdown(),
                     "shutdown_delay = \"5s\""),
@@ -228,7 +228,8 @@ public final class JobAdvice {
                     max_parallel = 1
                     stagger      = "30s"
                   }
-                }""".formatted(group.job())));
+                }""".formatted(group.job()),
+                Findings.location(group.origin())));
     }
 
     /** Advice for a service that got no requests, and had no healthy instance: nothing that only helps single requests. */
@@ -250,10 +251,10 @@ public final class JobAdvice {
                 .filter(advice -> advice.stanza().equals("shutdown_delay"))
                 .map(advice -> new Advice(
                         advice.stanza(),
-                        "No request failed this time, but some can: for a moment clients still use the address of an"
-                                + " instance that has stopped. Keep tasks running until Consul has told everybody."
-                                + Phrases.line(group.block().origin()),
-                        advice.lines()))
+                        "No request failed this time, but some can: for a moment callers still use the address of an"
+                                + " instance that has stopped. Keep tasks running until Consul has told everybody.",
+                        advice.lines(),
+                        Findings.location(group.origin())))
                 .toList();
     }
 
@@ -277,8 +278,9 @@ public final class JobAdvice {
                 // The later sentences tell what was seen.
                 .map(advice -> new Advice(
                         advice.stanza(),
-                        advice.why().replaceFirst("(?<=\\.) .*?(?=( See line \\d+\\.)?$)", ""),
-                        advice.lines()))
+                        advice.why().replaceFirst("(?<=\\.) .*", ""),
+                        advice.lines(),
+                        advice.location()))
                 .distinct()
                 .toList();
     }
@@ -295,8 +297,9 @@ public final class JobAdvice {
         String lines = rule.lines().replace("TASK", symptoms.killed().orElse(""));
         return new Advice(
                 rule.stanza(),
-                rule.why() + Phrases.line(group.block().origin()),
-                "group \"" + group.name() + "\" {\n" + lines.indent(2) + "}");
+                rule.why(),
+                "group \"" + group.name() + "\" {\n" + lines.indent(2) + "}",
+                Findings.location(group.origin()));
     }
 
     /** Whether a group's block shows that it keeps data, or that only one of it may run. */

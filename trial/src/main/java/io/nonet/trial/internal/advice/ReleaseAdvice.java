@@ -5,8 +5,8 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,11 +147,8 @@ public final class ReleaseAdvice {
     private void inUpdate(String stanza, String why, String lines) {
         advice.add(new Advice(
                 stanza,
-                why
-                        + Phrases.line(
-                                update.isGiven()
-                                        ? update.origin()
-                                        : group.block().origin()),
-                ServiceAdvice.block("group \"" + group.name() + "\"", ServiceAdvice.block("update", lines))));
+                why,
+                ServiceAdvice.block("group \"" + group.name() + "\"", ServiceAdvice.block("update", lines)),
+                Findings.location(update.isGiven() ? update.origin() : group.origin())));
     }
 }

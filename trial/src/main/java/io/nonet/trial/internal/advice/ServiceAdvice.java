@@ -4,8 +4,8 @@ import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class ServiceAdvice {
                                 group,
                                 service,
                                 "check",
-                                "Add a health check. Without one, Nomad and clients take an instance for healthy before it can answer.",
+                                "Add a health check. Without one, Nomad and callers take an instance for healthy before it can answer.",
                                 block("check", request + "\ninterval = \"2s\"\ntimeout  = \"1s\""))))
                 .findFirst();
     }
@@ -72,12 +72,13 @@ final class ServiceAdvice {
         String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
         return new Advice(
                 stanza,
-                why + Phrases.line(service.origin()),
+                why,
                 block(
                         "group \"" + group.name() + "\"",
                         service.task()
                                 .map(task -> block("task \"" + task + "\"", block))
-                                .orElse(block)));
+                                .orElse(block)),
+                Findings.location(service.origin()));
     }
 
     static String block(String head, String lines) {

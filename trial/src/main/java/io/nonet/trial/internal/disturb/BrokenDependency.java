@@ -8,18 +8,18 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.TaskOrder;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.observe.Dependency;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.BrokenCalls;
+import io.nonet.trial.internal.round.Sighting.MissedCalls;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** Slows or cuts the calls of one group to one service, which Consul goes on listing, and judges that group and its callers. */
+/** Slows or cuts the calls of one group to one service, which Consul goes on listing, and watches that group and its callers. */
 final class BrokenDependency {
-    private static final String ID = "dependency";
-
     /** In each direction: the most that Toxiproxy's effect allows. */
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(4);
 
@@ -64,7 +64,7 @@ final class BrokenDependency {
         }
         if (stage.notes.evidence().isEmpty()) {
             stage.jobs.all.stream()
-                    .filter(job -> stage.notes.findings(job).isEmpty())
+                    .filter(job -> stage.notes.sightings(job).isEmpty())
                     .forEach(job -> stage.notes.notShown(job, "no call was " + state));
         }
     }
@@ -105,7 +105,7 @@ final class BrokenDependency {
                 stage.comeback.awaitBack().isEmpty() && stage.notes.failing().isEmpty();
         try {
             injection.requireMetTraffic();
-            judge(callers, isBack);
+            record(callers, isBack);
         } catch (VacuousFaultException e) {
             notShown("the fault was vacuous, since it met no call. --hold keeps it for longer");
         }
@@ -113,54 +113,22 @@ final class BrokenDependency {
     }
 
     /** @param callers the one whose calls were hit, and then those that depend on it */
-    private void judge(List<Caller> callers, boolean isBack) {
-        Caller first = callers.get(0);
-        Caller.Conduct own = first.conduct();
-        stage.faults.checkErrors().stream()
-                .findFirst()
-                .ifPresent(error -> own.note(false, "", "failed your check (" + error + ")"));
-        own.note(isBack, "recovered by itself", "did not recover by itself once it was back");
-        if (own.hasFailed()) {
-            // Whatever those suffer that call it follows from that.
-            stage.notes.found(first.job, dependency.mark(Findings.failure(ID, sentence(first, own))));
-            first.whyUnanswered(dependency.service()).ifPresent(cause -> stage.notes.found(first.job, cause));
-            return;
-        }
-        for (Caller other : callers.subList(1, callers.size())) {
-            Caller.Conduct conduct = other.conduct();
-            if (conduct.hasFailed()) {
-                stage.notes.found(other.job, Findings.failure(ID, sentence(other, conduct)));
-            }
-        }
-        if (stage.setup.check().isEmpty() && callers.stream().noneMatch(Caller::wasAsked)) {
-            notShown(
-                    "it did not restart, but it got no request that needs an answer. Give it a --request or a --check");
-        } else if (effect instanceof Effect.Latency delay
-                && delay.latency().multipliedBy(2).compareTo(stage.limits.requestTimeout()) <= 0
-                && callers.stream()
-                        .anyMatch(caller -> caller.waited(delay.latency().multipliedBy(2)))) {
-            notShown("it waited for the late answers, and Nonet cannot delay them beyond your --request-timeout."
-                    + " lost-dependency shows whether it gives up in time");
-        } else {
-            stage.notes.found(first.job, dependency.mark(Findings.note(ID, sentence(first, own))));
-        }
-    }
-
-    private String sentence(Caller caller, Caller.Conduct conduct) {
-        return "While service " + dependency.service() + " was " + state
-                + (caller.group.equals(dependency.caller())
-                        ? ""
-                        : " for " + dependency.caller() + " of job "
-                                + dependency.caller().job())
-                + ", " + caller.group + " " + conduct + ".";
+    private void record(List<Caller> callers, boolean isBack) {
+        BrokenCalls calls = new BrokenCalls(
+                dependency.service(),
+                state,
+                effect instanceof Effect.Latency delay
+                        ? Optional.of(delay.latency().multipliedBy(2))
+                        : Optional.empty(),
+                callers.stream().map(Caller::conduct).toList(),
+                stage.faults.checkErrors().stream().findFirst(),
+                isBack);
+        callers.forEach(caller -> stage.notes.saw(caller.job, calls));
     }
 
     private void notShown(String why) {
-        stage.notes.found(
+        stage.notes.saw(
                 stage.jobs.of(dependency.caller()),
-                dependency.mark(Findings.note(
-                        Findings.NOT_SHOWN,
-                        "Not shown for the calls of " + dependency.caller() + " to service " + dependency.service()
-                                + ": " + why + ".")));
+                new MissedCalls(dependency.caller().name(), dependency.service(), why));
     }
 }

@@ -9,9 +9,9 @@ import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phase;
+import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -89,7 +89,7 @@ final class BrokenDeployment {
         update.deployment().ifPresent(canaries::count);
         stage.notes.begins(job, new Phase("on the way back", now()));
         if (state == State.WITHOUT_ROOM) {
-            update.lackOfRoom().ifPresent(words -> stage.notes.found(job, Findings.failure("stuck-update", words)));
+            update.lackOfRoom().ifPresent(words -> stage.notes.waitedInVain(job, new UnfinishedUpdate(words, false)));
         } else if (open.isPresent() || !breakage.hasShown()) {
             stage.notes.notShown(
                     job, "the defect of " + defect.version() + " did not show in " + group + ": " + progress());
@@ -184,7 +184,7 @@ final class BrokenDeployment {
         JobUpdate back =
                 hasNewerVersion() ? new JobUpdate(stage, job) : JobUpdate.submit(stage, job, good, "the old version");
         back.awaitEnd().ifPresent(words -> {
-            stage.notes.found(job, Findings.failure("stuck-update", "The old version did not come back. " + words));
+            stage.notes.waitedInVain(job, new UnfinishedUpdate("The old version did not come back. " + words, false));
             stage.notes.givesUp();
         });
     }

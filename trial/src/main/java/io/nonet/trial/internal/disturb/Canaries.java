@@ -3,10 +3,9 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.Deployment;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.jobs.TrialJob;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting.CanaryRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,19 +68,8 @@ final class Canaries {
     }
 
     private void note(Group group, int canaries, List<ServiceProbe> probes, long requests) {
-        String way = probes.stream()
-                .flatMap(probe -> probe.through().stream())
-                .findFirst()
-                .map(Balancer::label)
-                .map(" through "::concat)
-                .orElse(" from clients that ask any healthy instance");
-        stage.notes.found(
-                job,
-                Findings.note(
-                        requests == 0 ? "canary-unused" : Findings.CANARY_USED,
-                        "Before any promotion, the " + (canaries == 1 ? "canary" : canaries + " canaries") + " of "
-                                + group + " got "
-                                + (requests == 0 ? "no request" : Phrases.count(requests, "request")) + way
-                                + "."));
+        Optional<Balancer> through =
+                probes.stream().flatMap(probe -> probe.through().stream()).findFirst();
+        stage.notes.saw(job, new CanaryRequests(group.name(), canaries, requests, through));
     }
 }

@@ -8,10 +8,10 @@ import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Sighting.Shortened;
 import io.nonet.trial.internal.round.Trait;
 import java.util.Comparator;
 import java.util.List;
@@ -68,8 +68,7 @@ final class ChangedSecret implements Disturber {
                             users.apply(key),
                             value -> secret.write(vault, content.put(key, value))));
         }
-        values.groups.forEach(
-                group -> stage.notes.found(stage.jobs.of(group), Findings.note("short-timers", ShortTimers.OF_VAULT)));
+        values.groups.forEach(group -> stage.notes.saw(stage.jobs.of(group), new Shortened(ShortTimers.OF_VAULT)));
         values.await();
     }
 

@@ -3,8 +3,9 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Sighting.Changed;
+import io.nonet.trial.internal.round.Sighting.RenderedSilently;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,11 +61,7 @@ final class ChangedValues {
         stage.story.step("change " + what, () -> write.accept(value));
         stage.undoAfterVerdict(() -> write.accept(old));
         stage.notes.tookEffect(what + " was changed");
-        users.forEach(one -> stage.notes.found(
-                one.job(),
-                Findings.note(
-                        "changed-value",
-                        "Nonet changed " + what + " slightly. Whatever checks that value has not learnt it.")));
+        users.forEach(one -> stage.notes.saw(one.job(), new Changed(what)));
     }
 
     /** A value of the same form. One that has a structure, such as a certificate or JSON, only gets white space. */
@@ -121,11 +118,11 @@ final class ChangedValues {
                         "no template of a running task of " + group + " was seen to render a changed value"));
         reached.stream()
                 .filter(one -> !one.block().tellsItsTask())
-                .forEach(one -> stage.notes.found(
+                .forEach(one -> stage.notes.saw(
                         one.job(),
-                        Findings.note(
-                                "stale-value",
-                                "The template " + one.block().destination() + " has change_mode = \"noop\": task "
-                                        + one.task().name() + " keeps the old value unless it reads the file again.")));
+                        new RenderedSilently(
+                                one.block().origin(),
+                                one.block().destination(),
+                                one.task().name())));
     }
 }

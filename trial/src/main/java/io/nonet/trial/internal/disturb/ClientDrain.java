@@ -10,9 +10,9 @@ import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.StillThere;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -128,7 +128,7 @@ final class ClientDrain {
                 && waiting.stream().allMatch(group -> {
                     TrialJob job = stage.jobs.of(group);
                     Map<Group, String> unplaced = job.unplaced();
-                    return (unplaced.containsKey(group) || neverMigrates(group))
+                    return (unplaced.containsKey(group) || group.neverMigrates())
                             && job.shortcomings(any -> true, unplaced).isEmpty();
                 });
         if (!isQuiet) {
@@ -142,30 +142,13 @@ final class ClientDrain {
         return stage.cluster.timeline().since(lastProgress).compareTo(FOR_THE_DRAINER.plusNanos(minHealthy)) > 0;
     }
 
-    private static boolean neverMigrates(Group group) {
-        return group.block().migrate().maxParallel().equals(Optional.of(0));
-    }
-
     private static Duration minHealthyTime(Group group) {
         return group.block().migrate().minHealthyTime().orElse(MIN_HEALTHY_TIME);
     }
 
     private void stuck(Group group, Duration limit) {
         TrialJob job = stage.jobs.of(group);
-        String unplaced = job.unplaced().get(group);
-        String why = unplaced != null
-                ? "Nomad moves the next instance only when the last replacement is healthy, and cannot place that: "
-                        + unplaced
-                        + ". Leave room for one client's instances: lower the count, or relax what rules out the others."
-                : neverMigrates(group)
-                        ? "Its block migrate has max_parallel = 0; set it to 1."
-                        : "It has not moved after " + limit.toSeconds() + " s: "
-                                + job.shortcomings().orElse("its tasks do not stop") + ".";
-        stage.notes.found(
-                job,
-                Findings.failure(
-                        "stuck-drain",
-                        "The drain of " + client.name() + " is stuck on " + group
-                                + ", and only a deadline would end it. " + why));
+        Optional<String> noRoom = Optional.ofNullable(job.unplaced().get(group));
+        stage.notes.waitedInVain(job, new StillThere(group.name(), client.name(), limit, noRoom, job.shortcomings()));
     }
 }

@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Sighting.StillLacking;
+import io.nonet.trial.internal.round.Sighting.Unmoved;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,16 +79,15 @@ public final class Comeback {
             for (Group group : excused.apply(job).keySet()) {
                 long placed = placed(job, group, elsewhere);
                 if (placed < group.count()) {
-                    notes.found(job, notMoved(group, placed, away, Optional.ofNullable(unplaced.get(group))));
+                    notes.saw(
+                            job,
+                            new Unmoved(group.name(), placed, away.name(), Optional.ofNullable(unplaced.get(group))));
                 }
             }
-            missing.apply(job)
-                    .filter(any -> late)
-                    .ifPresent(words -> notes.found(
-                            job,
-                            Findings.failure(
-                                    "not-replaced",
-                                    "after " + limit.toSeconds() + " s without " + away.name() + ", " + words)));
+            if (late) {
+                missing.apply(job)
+                        .ifPresent(lack -> notes.waitedInVain(job, new StillLacking(away.name(), limit, lack)));
+            }
         }
     }
 
@@ -98,7 +97,8 @@ public final class Comeback {
      */
     void awaitRequestsWithout(Away away) {
         Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
-        if (!notes.hasFailure() && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
+        if (!notes.hasWaitedInVain()
+                && jobs.all.stream().noneMatch(job -> isAnyDown(job, job.notReplaced(), elsewhere))) {
             awaitRequests("requests succeed without " + away.name(), true);
         }
     }
@@ -121,19 +121,5 @@ public final class Comeback {
         return job.running.allocations().stream()
                 .filter(one -> group.has(one) && TrialJob.isPlaced(one) && where.test(one))
                 .count();
-    }
-
-    /** @param noRoom why Nomad cannot place the group; empty if the group asks not to be replaced */
-    static Finding notMoved(Group group, long placed, Away away, Optional<String> noRoom) {
-        String meanwhile = (placed == 0 ? "It is down" : "It runs " + placed + " of " + group.count() + " instances")
-                + " for as long as " + away.name() + " is away.";
-        return noRoom.map(reason -> Findings.note(
-                        "no-spare-client", "There is no spare client for " + group + " (" + reason + "). " + meanwhile))
-                .orElseGet(
-                        () -> Findings.note(
-                                "waits-for-client",
-                                "Nomad does not replace an unreachable instance of " + group + ", as its file asks. "
-                                        + meanwhile
-                                        + " If it may run elsewhere meanwhile, remove replace = false or prevent_reschedule_on_lost."));
     }
 }

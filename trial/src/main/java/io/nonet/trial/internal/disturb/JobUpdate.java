@@ -7,7 +7,7 @@ import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -61,11 +61,8 @@ final class JobUpdate {
     void await(boolean mayBeGivenUp) {
         stage.notes.tookEffect("version " + version + " of job " + job.id() + " replaced the one before");
         awaitEnd()
-                .ifPresent(words -> stage.notes.found(
-                        job,
-                        mayBeGivenUp && hasFailed()
-                                ? Findings.note("failed-update", words + ". Submit it again once Vault is unsealed.")
-                                : Findings.failure("stuck-update", words)));
+                .ifPresent(
+                        why -> stage.notes.waitedInVain(job, new UnfinishedUpdate(why, mayBeGivenUp && hasFailed())));
     }
 
     /** Waits until Nomad has rolled it out. Returns why it has not. */

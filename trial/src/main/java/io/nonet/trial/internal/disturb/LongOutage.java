@@ -1,11 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Retries;
+import io.nonet.trial.internal.round.Sighting.Shortened;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -26,24 +25,15 @@ final class LongOutage {
                                 .allMatch(one -> gaveUp.test(one)
                                         || one.task().reload().allocation().isEnded())));
         templates.stream().collect(Collectors.groupingBy(LiveTemplate::job)).forEach((job, own) -> {
-            stage.notes.found(job, Findings.note("short-timers", note));
+            stage.notes.saw(job, new Shortened(note));
             List<String> killed = own.stream()
                     .filter(gaveUp)
                     .map(one -> one.task().description())
                     .distinct()
                     .toList();
-            if (!killed.isEmpty()) {
-                stage.notes.found(
-                        job,
-                        Findings.failure(
-                                "template-gave-up",
-                                "Nomad killed %s, since a template had used up its retries, and no replacement starts without %s. Let the clients retry for ever, by client { template { %s_retry { attempts = 0 } } } in their configuration."
-                                        .formatted(Phrases.some(killed), system, system.toLowerCase(Locale.ROOT))));
-            } else if (own.stream().anyMatch(one -> one.isWatched() && !retriesForEver(stage, one, system))) {
-                stage.notes.notShown(
-                        job,
-                        "its templates have not used up their retries; a block template in your clients' configuration keeps its own timers, so use --hold 7m");
-            }
+            boolean hasRetriesLeft = killed.isEmpty()
+                    && own.stream().anyMatch(one -> one.isWatched() && !retriesForEver(stage, one, system));
+            stage.notes.saw(job, new Retries(system, killed, hasRetriesLeft));
         });
     }
 

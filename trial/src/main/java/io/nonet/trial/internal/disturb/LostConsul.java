@@ -6,6 +6,7 @@ import io.nonet.cluster.Service;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.List;
@@ -52,12 +53,9 @@ final class LostConsul implements Disturber {
         stage.faults.withFaults(kills, "Consul was killed on all servers and clients", () -> {
             long since = stage.cluster.timeline().nanos();
             LongOutage.await(stage, templates, "Consul", FOR_CONSUL, ShortTimers.OF_CONSUL);
-            // Only these: when Consul returns it lists no instance until their checks have run, whatever the job is
-            // like.
-            stage.setup.requestsSince(since).forEach(some -> stage.jobs.groups().stream()
-                    .filter(some.probe()::reaches)
-                    .forEach(group -> some.judge(Kind.INDIRECT, 2, stage.limits, request -> false)
-                            .forEach(finding -> stage.notes.found(stage.jobs.of(group), finding))));
+            WithoutConsul time =
+                    new WithoutConsul(since, stage.cluster.timeline().nanos());
+            stage.jobs.all.forEach(job -> stage.notes.saw(job, time));
         });
         stage.faults.checkErrors().stream()
                 .findFirst()

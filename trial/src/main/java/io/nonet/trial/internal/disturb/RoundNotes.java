@@ -1,12 +1,12 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.observe.CheckRuns;
 import io.nonet.trial.internal.round.BadRelease;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.Sighting.Missed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,24 +16,31 @@ import java.util.Map;
 /** What a disturbance has seen: that it took effect, and what only it can tell about the jobs. */
 public final class RoundNotes {
     private final CheckRuns check;
-    private final Map<TrialJob, List<Finding>> findings = new HashMap<>();
+    private final Map<TrialJob, List<Sighting>> sightings = new HashMap<>();
     private final List<String> evidence = new ArrayList<>();
     private final Map<ServiceProbe, String> failing = new HashMap<>();
 
     private final Map<TrialJob, List<BadRelease>> badReleases = new HashMap<>();
     private final Map<TrialJob, List<Phase>> phases = new HashMap<>();
     private boolean isHopeless;
+    private boolean hasWaitedInVain;
 
     RoundNotes(CheckRuns check) {
         this.check = check;
     }
 
-    public void found(TrialJob job, Finding finding) {
-        findings.computeIfAbsent(job, any -> new ArrayList<>()).add(finding);
+    void saw(TrialJob job, Sighting sighting) {
+        sightings.computeIfAbsent(job, any -> new ArrayList<>()).add(sighting);
     }
 
-    public List<Finding> findings(TrialJob job) {
-        return findings.getOrDefault(job, List.of()).stream().distinct().toList();
+    /** The same for what it saw when a wait for the job ran out. */
+    void waitedInVain(TrialJob job, Sighting sighting) {
+        saw(job, sighting);
+        hasWaitedInVain = true;
+    }
+
+    public List<Sighting> sightings(TrialJob job) {
+        return sightings.getOrDefault(job, List.of()).stream().distinct().toList();
     }
 
     void saw(TrialJob job, BadRelease release) {
@@ -63,7 +70,7 @@ public final class RoundNotes {
     }
 
     public void notShown(TrialJob job, String why) {
-        found(job, Findings.note(Findings.NOT_SHOWN, "Not shown for job " + job.id() + ": " + why + "."));
+        saw(job, new Missed(why));
     }
 
     /** Records what shows that the disturbance took effect. From now on the user's check runs. */
@@ -82,8 +89,9 @@ public final class RoundNotes {
         return Collections.unmodifiableMap(failing);
     }
 
-    public boolean hasFailure() {
-        return !failing.isEmpty() || findings.values().stream().anyMatch(Findings::anyFailure);
+    /** Whether a wait for a job has run out, so that the next would, too. */
+    public boolean hasWaitedInVain() {
+        return hasWaitedInVain || !failing.isEmpty();
     }
 
     /** Remembers how the requests of a probe failed when they should have succeeded again, the first time that they did. */

@@ -7,8 +7,8 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Sealed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,30 +42,19 @@ final class SealedVault {
             stage.waits.hold("Vault was sealed for " + AFTER_THE_FIRST.toSeconds() + " s more", AFTER_THE_FIRST);
             for (TrialJob job : hit) {
                 Optional<Allocation> waiting = withoutToken(job, old);
-                stage.notes.found(
-                        job,
-                        waiting.map(one -> Findings.note("no-token", consequence(job.running.allocations(), old)))
-                                .orElseGet(() -> Findings.note(
-                                        Findings.NOT_SHOWN,
-                                        "The seal was not shown to matter: no new instance of job " + job.id()
-                                                + " needed a token meanwhile.")));
+                stage.notes.saw(job, new Sealed(waiting.isPresent(), wereKilled(job.running.allocations(), old)));
                 waiting.ifPresent(one -> stage.notes.tookEffect(Phrases.name(one) + " got no token"));
             }
         });
     }
 
-    /** What became of the new instances, by their events: see {@link io.nonet.topology.VersionFacts#FAILED_LOGIN_KILLS}. */
-    static String consequence(List<Allocation> allocations, Set<String> old) {
-        boolean wereKilled = allocations.stream()
+    /** Whether Nomad has killed new instances: see {@link io.nonet.topology.VersionFacts#FAILED_LOGIN_KILLS}. */
+    static boolean wereKilled(List<Allocation> allocations, Set<String> old) {
+        return allocations.stream()
                 .filter(one -> !old.contains(one.id()))
                 .flatMap(one -> one.taskStates().values().stream())
                 .flatMap(state -> state.events().stream())
                 .anyMatch(VaultLogin::hasFailed);
-        return (wereKilled
-                        ? "Nomad kills new instances whose login to the sealed Vault fails. What was down meanwhile stays so after it is"
-                                + " unsealed, until the block reschedule replaces it; system jobs have none"
-                        : "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed")
-                + ". --hold seals it for longer.";
     }
 
     /** A new allocation with a task that has got as far as its token, and has not started. */

@@ -3,25 +3,25 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobChanges;
-import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting.Planned;
+import io.nonet.trial.internal.round.Sighting.PromotedByHand;
+import io.nonet.trial.internal.round.Sighting.Replaced;
+import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Rolls out the other version of one job after the other: the new one over the old, or the old one again.
@@ -54,10 +54,7 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
                 continue;
             }
             rollOut(stage, job);
-            noteAbruptStops(stage, other, job);
-            if (isRelease) {
-                noteLostAddresses(stage, other, job);
-            }
+            stage.notes.saw(job, new Replaced(other.groups, stage.setup.service()));
         }
     }
 
@@ -82,17 +79,12 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
             stage.notes.begins(job, new Phase("during the rollout", begin));
         }
         if (update.wasPromotedByHand()) {
-            stage.notes.found(
-                    job,
-                    Findings.note(
-                            "promoted",
-                            "Nonet promoted the canaries as soon as they were healthy, since the file leaves that to an operator."));
+            stage.notes.saw(job, new PromotedByHand());
         }
         problem.ifPresentOrElse(
                 words -> {
-                    stage.notes.found(
-                            job,
-                            Findings.failure("stuck-update", words + whatFollows(job, update) + outlook.lastAnswers()));
+                    stage.notes.waitedInVain(
+                            job, new UnfinishedUpdate(words + whatFollows(job, update) + outlook.lastAnswers(), false));
                     stage.notes.givesUp();
                 },
                 () -> begin(stage, job, "when all instances had the " + which + " version"));
@@ -108,7 +100,7 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
             stage.notes.notShown(
                     job, "its two files differ only in what Nomad takes for granted, so nothing was rolled out");
         } else {
-            stage.notes.found(job, Findings.note("plan", PlanWords.of(changes, plan)));
+            stage.notes.saw(job, new Planned(PlanWords.of(changes, plan)));
         }
         return update;
     }
@@ -148,60 +140,5 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
                         ? "go back by itself (auto_revert)"
                         : "not go back by itself")
                 + ". Nonet did not wait for that.";
-    }
-
-    /** An instance stops as its own version says, whatever the one that replaces it says. */
-    private void noteAbruptStops(Stage stage, TrialJob stopped, TrialJob job) {
-        stopped.groups.stream()
-                .filter(group -> !group.block().delaysShutdown() && group.count() > 1)
-                .filter(group -> job.groups.stream()
-                        .anyMatch(own ->
-                                own.id().equals(group.id()) && own.block().delaysShutdown()))
-                .filter(group -> stage.setup.requestsSince(stage.begin).stream()
-                        .anyMatch(some ->
-                                some.probe().reaches(group) && !some.failed().isEmpty()))
-                .forEach(
-                        group -> stage.notes.found(
-                                job,
-                                Findings.note(
-                                        "stopped-without-delay",
-                                        "The " + (isRelease ? "old" : "new") + " version of " + group
-                                                + " has no shutdown_delay, and its instances stop as it says. That of the other version helps only once it runs.")));
-    }
-
-    /** Nonet's clients follow a service to any port, and ask only what both versions have. Other clients do neither. */
-    private static void noteLostAddresses(Stage stage, TrialJob old, TrialJob job) {
-        List<Group> chosen = old.groups.stream()
-                .filter(group -> stage.setup.service().map(group::provides).orElse(true))
-                .toList();
-        List<Integer> kept =
-                staticPorts(stage.jobs.groups()).map(PortBlock::number).toList();
-        staticPorts(chosen)
-                .filter(port -> !kept.contains(port.number()))
-                .forEach(
-                        port -> stage.notes.found(
-                                job,
-                                Findings.failure(
-                                        "changed-port",
-                                        "The new version no longer has the static port " + port.number() + " ("
-                                                + port.label()
-                                                + "). Clients that know that number lose the service; keep the port until they have moved.")));
-        List<ServiceProbe> now = ServiceProbe.ofChecks(stage.jobs.groups());
-        ServiceProbe.ofChecks(chosen).stream()
-                .filter(probe -> probe.alsoFor(now).isEmpty())
-                .filter(probe ->
-                        stage.setup.service().map(probe.service()::equals).orElse(true))
-                .forEach(probe -> stage.notes.found(
-                        job,
-                        Findings.failure(
-                                "removed-service",
-                                "The new version no longer has the service "
-                                        + probe.lookup().service() + " in "
-                                        + probe.lookup().provider()
-                                        + ". Clients that look it up find nothing; keep it until they have moved.")));
-    }
-
-    private static Stream<PortBlock> staticPorts(List<Group> groups) {
-        return groups.stream().flatMap(group -> group.block().ports().stream()).filter(PortBlock::isStatic);
     }
 }

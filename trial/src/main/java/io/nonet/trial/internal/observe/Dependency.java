@@ -5,8 +5,6 @@ import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
@@ -17,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,19 +69,5 @@ public record Dependency(Group caller, String service, boolean wasSeen) {
         List<Dependency> seen = all.stream().filter(Dependency::wasSeen).toList();
         return Reach.from(caller, seen.stream().map(Dependency::caller).toList(), (called, other) -> seen.stream()
                 .anyMatch(one -> one.caller.equals(other) && called.provides(one.service)));
-    }
-
-    /** A finding about it, from which the report draws its graph. */
-    public Finding mark(Finding finding) {
-        String name = caller.services().stream()
-                .map(ServiceBlock::name)
-                .findFirst()
-                .orElse(caller.job() + "/" + caller.name());
-        return new Finding(
-                finding.id(),
-                finding.kind(),
-                finding.text(),
-                finding.duration(),
-                Optional.of(new JobTried.Call(name, service)));
     }
 }

@@ -1,56 +1,39 @@
 package io.nonet.trial.internal.round;
 
-import io.nonet.observe.Observation.JobTried;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried.Finding;
-import java.time.Duration;
+import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.internal.FindingType;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Makes findings of the three kinds. */
+/** Gives findings and advice their lines, and tells what findings amount to. */
 public final class Findings {
-    /** The id of a note that the disturbance did not reach a job. Without a failure the result is then inconclusive. */
-    public static final String NOT_SHOWN = "not-shown";
-
-    /** The id of a note that a disturbance which was asked for by name did not run. */
-    public static final String SKIPPED = "skipped";
-
-    /** The id of a note that a job which nobody can ask was disturbed. Whatever the other jobs show, the trial then cannot pass. */
-    public static final String WORK_NOT_CHECKED = "work-not-checked";
-
-    /** The id of a note that a job has failed while the host or the cluster was in trouble. */
-    public static final String CLUSTER_TROUBLE = "cluster-trouble";
-
-    /** The id of a note that a canary got users' requests. */
-    public static final String CANARY_USED = "canary-used";
-
     private Findings() {}
 
-    public static boolean has(JobTried result, String id) {
-        return result.findings().stream().anyMatch(finding -> finding.id().equals(id));
+    /** The same finding at a block, unless it has its line already. */
+    public static Finding at(Origin block, Finding finding) {
+        return new Finding(
+                finding.id(),
+                finding.kind(),
+                finding.text(),
+                finding.duration(),
+                finding.call(),
+                finding.location().or(() -> location(block)));
     }
 
-    public static Finding failure(String id, String text) {
-        return new Finding(id, Finding.FAILURE, text, Optional.empty());
-    }
-
-    public static Finding failure(String id, String text, Duration duration) {
-        return new Finding(id, Finding.FAILURE, text, Optional.of(duration));
-    }
-
-    public static Finding cause(String id, String text) {
-        return new Finding(id, Finding.CAUSE, text, Optional.empty());
-    }
-
-    public static Finding note(String id, String text) {
-        return new Finding(id, Finding.NOTE, text, Optional.empty());
-    }
-
-    public static Finding note(String id, String text, Duration duration) {
-        return new Finding(id, Finding.NOTE, text, Optional.of(duration));
+    /** Empty if its line is not known. */
+    public static Optional<Location> location(Origin block) {
+        return block.line() == 0 ? Optional.empty() : Optional.of(new Location(block.file(), block.line()));
     }
 
     public static boolean anyFailure(Collection<Finding> findings) {
         return findings.stream().anyMatch(finding -> finding.kind().equals(Finding.FAILURE));
+    }
+
+    public static boolean isAny(Finding finding, FindingType... types) {
+        return Stream.of(types).anyMatch(type -> type.matches(finding));
     }
 
     /** The reason of an inconclusive result, from the trouble and what failed meanwhile. */

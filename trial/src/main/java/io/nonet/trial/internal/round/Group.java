@@ -5,6 +5,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.Strategy;
@@ -42,6 +43,10 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     public String name() {
         return block.name();
+    }
+
+    public Origin origin() {
+        return block.origin();
     }
 
     /** What it has in common with the same group in another version of its job. */
@@ -158,6 +163,10 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
         return limits.maxOutage()
                 .filter(limit -> mayGiveUpEarly() && revertsByItself() && limit.compareTo(deploymentDeadline()) < 0)
                 .orElse(Duration.ZERO);
+    }
+
+    public boolean neverMigrates() {
+        return block.migrate().maxParallel().equals(Optional.of(0));
     }
 
     public boolean revertsByItself() {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param file the name of its file
  * @param missingServices a sentence for each service that it looks up in vain
- * @param findings those that only the disturbance itself can make, such as that a drain is stuck
+ * @param findings only in rounds of earlier releases, whose disturbances judged their sightings themselves
  * @param unhealthy what it lacks if it did not get healthy again
  * @param backAfter how long it took to be healthy and to answer again, if it did
  * @param leftovers services and processes of its ended allocations
@@ -23,6 +23,7 @@ public record JobRecord(
         Substitutes substitutes,
         List<String> missingServices,
         List<Finding> findings,
+        List<Sighting> sightings,
         Optional<String> unhealthy,
         Duration backAfter,
         List<String> leftovers,
@@ -32,10 +33,19 @@ public record JobRecord(
     public JobRecord {
         missingServices = List.copyOf(missingServices);
         findings = List.copyOf(findings);
+        sightings = List.copyOf(sightings);
         leftovers = List.copyOf(leftovers);
         groups = List.copyOf(groups);
         badReleases = List.copyOf(badReleases);
         phases = List.copyOf(phases);
+    }
+
+    public Group group(String name) {
+        return groups.stream()
+                .map(GroupRecord::group)
+                .filter(group -> group.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     public Optional<BadRelease> badReleaseOf(Group group) {

@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.client.nomad.Allocation;
-import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried;
 import java.time.Duration;
 import java.util.Collection;
@@ -47,10 +46,5 @@ public final class Phrases {
     /** Such as {@code web.web[0] on nomad-client-1}. */
     public static String name(Allocation allocation) {
         return allocation.name() + " on " + allocation.nodeName();
-    }
-
-    /** A sentence that says where to change a block, after a space; empty if its line is not known. */
-    public static String line(Origin block) {
-        return block.line() == 0 ? "" : " See line " + block.line() + ".";
     }
 }

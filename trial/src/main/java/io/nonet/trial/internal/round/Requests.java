@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +62,17 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                 Math.max(from, to));
     }
 
+    /** Those of a part of the time, up to the first that had not ended then. */
+    public Requests within(long begin, long end) {
+        List<Answered> later =
+                all.stream().filter(request -> request.startNanos() >= begin).toList();
+        long settled = later.stream()
+                .filter(request -> end(request) > end)
+                .mapToLong(Answered::startNanos)
+                .reduce(end, Math::min);
+        return of(probe, later.stream(), begin, settled);
+    }
+
     /** One that could not be sent, since no instance was listed. */
     public static Answered withoutInstance(long start) {
         return new Answered("nobody", start, Duration.ZERO, "", Optional.of(NO_INSTANCE));
@@ -69,6 +81,13 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
     /** A status of its own is an answer: a caller cannot be asked to have its dependency's data. That of a balancer is none. */
     public static boolean isAnswered(Answered request) {
         return request.error().map(error -> error.matches("\\d{3}|not serving")).orElse(true);
+    }
+
+    /** Whether no instance was listed for a request, or a balancer knew none. */
+    public static boolean foundNoInstance(Answered request) {
+        return request.error()
+                .filter(error -> error.equals(NO_INSTANCE) || error.matches("(404|503) of .*"))
+                .isPresent();
     }
 
     /** When a request ended, on the timeline. */
@@ -147,10 +166,8 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         boolean mayFail =
                 kind == Kind.CRASH || (instances == 1 && limits.maxOutage().isPresent());
         if (!mayFail && !failed.stream().allMatch(isExcused)) {
-            findings.add(Findings.failure(
-                    "failed-requests",
-                    "%s: %d of %d requests failed, the first %s"
-                            .formatted(probe, failed.size(), all.size(), words(failed.get(0)))));
+            findings.add(FindingType.FAILED_REQUESTS.finding("%s: %d of %d requests failed, the first %s"
+                    .formatted(probe, failed.size(), all.size(), words(failed.get(0)))));
         }
         Duration outage = outage();
         Duration slowest = all.stream()
@@ -158,10 +175,8 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         if (outage.compareTo(limits.acceptableSilence(slowest)) > 0) {
-            findings.add(Findings.failure(
-                    "outage",
-                    probe + ": no client got an answer for " + Phrases.seconds(outage) + limits.tooLong(),
-                    outage));
+            findings.add(FindingType.OUTAGE.finding(
+                    probe + ": no request got an answer for " + Phrases.seconds(outage) + limits.tooLong(), outage));
         }
         return findings;
     }

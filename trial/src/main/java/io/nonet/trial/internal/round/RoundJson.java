@@ -45,6 +45,7 @@ public final class RoundJson {
                     new SimpleModule()
                             .addSerializer(new HiddenWriter())
                             .addDeserializer(Hidden.class, new HiddenReader()))
+            .registerSubtypes(Sighting.class.getPermittedSubclasses())
             .addMixIn(Answered.class, AsList.class)
             .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
             .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)

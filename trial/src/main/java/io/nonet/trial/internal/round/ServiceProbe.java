@@ -271,9 +271,14 @@ public record ServiceProbe(
     }
 
     public Lookup lookup() {
+        ServiceBlock first = registrations.get(0);
+        return isDirect ? new Lookup(first.name(), first.isInNomad()) : lookupOf(first);
+    }
+
+    /** How callers find a service: in the mesh by its sidecar. */
+    public static Lookup lookupOf(ServiceBlock service) {
         return new Lookup(
-                service() + (hasSidecar() ? ServiceBlock.SIDECAR : ""),
-                registrations.get(0).isInNomad());
+                service.name() + (service.has(ProxyBlock.Kind.PROXY) ? ServiceBlock.SIDECAR : ""), service.isInNomad());
     }
 
     public boolean hasSidecar() {

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,7 @@ final class Agenda {
     private final Queue<Disturbance> waiting;
     private final Set<Disturbance> unfinished = new ConcurrentSkipListSet<>();
     private final Set<String> skipped = new CopyOnWriteArraySet<>();
-    private final Set<String> notDone = new CopyOnWriteArraySet<>();
+    private final Set<Finding> notDone = new CopyOnWriteArraySet<>();
 
     Agenda(List<Disturbance> disturbances) {
         this.waiting = new ConcurrentLinkedQueue<>(disturbances);
@@ -65,16 +67,19 @@ final class Agenda {
     }
 
     /** Notes something else that was asked for and is not done. The trial cannot pass then. */
-    void notDone(String sentence) {
-        notDone.add(sentence);
+    void notDone(FindingType type, String sentence) {
+        notDone.add(type.finding(sentence));
     }
 
-    /** Those sentences, and one for the disturbances that the trial did not get to. */
-    List<String> notDone() {
+    /** Those findings, and one for the disturbances that the trial did not get to. */
+    List<Finding> notDone() {
         Optional<String> rest = unfinished.stream().map(Disturbance::label).reduce((some, more) -> some + ", " + more);
         return Stream.concat(
                         notDone.stream(),
-                        rest.map(labels -> "Not tried, since the trial ended before: " + labels + ".").stream())
+                        rest
+                                .map(labels -> FindingType.INCONCLUSIVE.finding(
+                                        "Not tried, since the trial ended before: " + labels + "."))
+                                .stream())
                 .toList();
     }
 }

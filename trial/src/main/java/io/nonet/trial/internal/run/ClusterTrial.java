@@ -9,6 +9,7 @@ import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
@@ -170,6 +171,7 @@ final class ClusterTrial {
             story.warn(name + " is left out: its job ends by itself. Test it with --against none.");
             if (!options.foundInFolder.contains(name)) {
                 agenda.notDone(
+                        FindingType.INCONCLUSIVE,
                         name + " was not tried, since its job ends by itself. Leave it out, or name its folder.");
             }
         }

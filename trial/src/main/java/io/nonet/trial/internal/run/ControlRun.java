@@ -7,6 +7,7 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
@@ -14,7 +15,6 @@ import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Release;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,9 +27,6 @@ import java.util.Set;
  * Nonet was never tested with, only that tells whether the jobs are to blame.
  */
 public final class ControlRun {
-    public static final String FAILED = "control-failed";
-    public static final String PASSED = "control-passed";
-
     private final String versions;
     private final List<JobTried> results;
     private final Optional<Ending> ending;
@@ -134,11 +131,9 @@ public final class ControlRun {
         String reason = doubt.map(words -> excuse(words, failure.reason())).orElse(failure.reason());
         findings.add(
                 doubt.isPresent()
-                        ? Findings.note(FAILED, reason)
-                        : Findings.note(
-                                PASSED,
-                                "Nonet was never tested with " + versions
-                                        + ", but a sound job of its own survived this."));
+                        ? FindingType.CONTROL_FAILED.finding(reason)
+                        : FindingType.CONTROL_PASSED.finding("Nonet was never tested with " + versions
+                                + ", but a sound job of its own survived this."));
         return new JobTried(
                 failure.disturbance(),
                 doubt.isPresent() ? Verdict.INCONCLUSIVE : Verdict.FAILED,

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
@@ -73,7 +74,7 @@ final class JobsUnderLoad {
             try {
                 probes = clients.awaitMesh(chosen, waits, options.limits().requestTimeout());
             } finally {
-                CleanUp.run(story, "stop the clients", clients::close);
+                CleanUp.run(story, "stop the requests", clients::close);
             }
         }
         if (options.onlyStarts()) {
@@ -97,9 +98,11 @@ final class JobsUnderLoad {
                                     : probes,
                             options.givenRequestTimeout()));
             clients.pastTheBalancer()
-                    .forEach(service -> agenda.notDone("Service " + service + " was not asked through "
-                            + options.through.orElseThrow().label()
-                            + ". Give it a --request that succeeds there, or choose another with --service."));
+                    .forEach(service -> agenda.notDone(
+                            FindingType.NOT_SHOWN,
+                            "Service " + service + " was not asked through "
+                                    + options.through.orElseThrow().label()
+                                    + ". Give it a --request that succeeds there, or choose another with --service."));
             Map<String, InetSocketAddress> addresses = options.check.isPresent() ? clients.forward() : Map.of();
             Setup setup = new Setup(
                     cluster,
@@ -120,7 +123,7 @@ final class JobsUnderLoad {
             clients.keepConnections();
             disturb.accept(new Rounds(options, setup, place, log, mishaps));
         } finally {
-            CleanUp.run(story, "stop the clients", clients::close);
+            CleanUp.run(story, "stop the requests", clients::close);
         }
         return Optional.empty();
     }
@@ -131,11 +134,15 @@ final class JobsUnderLoad {
             String reason = failure.excuse()
                     .map(words -> Findings.excuse(words, failure.problem()))
                     .orElse(failure.problem());
-            return new Ending(
-                    mishaps.missingServices.isEmpty() && !hadTrouble ? Verdict.FAILED : Verdict.INCONCLUSIVE,
-                    mishaps.withMissingServices(reason)
-                            + new Mesh(cluster, jobs)
-                                    .denied().stream().map("\n"::concat).collect(Collectors.joining()));
+            String whole = mishaps.withMissingServices(reason)
+                    + new Mesh(cluster, jobs)
+                            .denied().stream().map("\n"::concat).collect(Collectors.joining());
+            if (hadTrouble) {
+                return new Ending(Verdict.INCONCLUSIVE, whole);
+            }
+            return mishaps.missingServices.isEmpty()
+                    ? new Ending(Verdict.FAILED, whole)
+                    : new Ending(Verdict.INCONCLUSIVE, whole, FindingType.MISSING_SERVICE);
         });
     }
 

@@ -7,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
@@ -58,7 +59,10 @@ final class Mishaps {
                 : Verdict.INCONCLUSIVE;
         // The failure of another thread comes wrapped.
         Throwable own = e instanceof IllegalStateException ? requireNonNullElse(e.getCause(), e) : e;
-        return new Ending(verdict, withMissingServices(Story.reason(own)));
+        String reason = withMissingServices(Story.reason(own));
+        return verdict == Verdict.INCONCLUSIVE && !missingServices.isEmpty()
+                ? new Ending(verdict, reason, FindingType.MISSING_SERVICE)
+                : new Ending(verdict, reason);
     }
 
     String withMissingServices(String reason) {

@@ -47,7 +47,7 @@ record ReleaseTrial(Cluster cluster, Agenda agenda, JobsUnderLoad load) {
                 new Story(cluster.timeline())
                         .warn(
                                 "The two versions check service " + probe.service()
-                                        + " differently, so clients only connect to it during the release. Name a request that both answer with --request.");
+                                        + " differently, so Nonet only connects to it during the release. Name a request that both answer with --request.");
             }
         }));
         return probes;

@@ -6,12 +6,12 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.jobs.TrialJobs;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ final class ResultLog {
      * @param mayFail which requests to a verdict's job may fail
      */
     void add(List<Disturbance> round, List<JobTried> verdicts, Function<JobTried, String> mayFail) {
-        if (mayPutOff && verdicts.stream().anyMatch(one -> Findings.has(one, Findings.CLUSTER_TROUBLE))) {
+        if (mayPutOff && verdicts.stream().anyMatch(one -> FindingType.CLUSTER_TROUBLE.isIn(one))) {
             round.forEach(one -> putOff(one, "the host was too busy"));
             return;
         }
@@ -166,7 +166,7 @@ final class ResultLog {
                             jobs,
                             skip.disturbance(),
                             new Ending(Verdict.INCONCLUSIVE, reason),
-                            List.of(Findings.note(Findings.SKIPPED, reason))));
+                            List.of(FindingType.SKIPPED.finding(reason))));
         } else {
             story.step(skip.toString(), () -> agenda.skipped(skip));
             agenda.finish(skip.disturbance());
@@ -211,7 +211,7 @@ final class ResultLog {
         JobTried withoutSecrets = recorder.apply(notCovering(agenda.skipped(), result));
         results.add(withoutSecrets);
         withoutSecrets.findings().stream()
-                .filter(finding -> finding.id().equals("duplicate-name"))
+                .filter(FindingType.DUPLICATE_NAME::matches)
                 .forEach(finding -> story.warn(finding.text()));
     }
 

@@ -1,11 +1,12 @@
 package io.nonet.trial.internal.run;
 
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.trial.internal.round.Findings;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -19,12 +20,12 @@ final class Results {
      * The result of a trial.
      *
      * @param endings why clusters ended early
-     * @param notDone a sentence for each thing that was asked for, and has no result
+     * @param notDone each thing that was asked for, and has no result
      */
     static TrialResult of(
             List<JobTried> results,
             List<Ending> endings,
-            List<String> notDone,
+            List<Finding> notDone,
             List<String> warnings,
             Substitutes substitutes) {
         List<String> order =
@@ -33,33 +34,41 @@ final class Results {
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.disturbance())))
                 .toList();
         Ending overall = overall(sorted, endings, notDone.isEmpty());
+        String rest = notDone.stream().map(one -> "\n" + one.text()).collect(Collectors.joining());
+        boolean hasEnded = overall.verdict() != Verdict.PASSED
+                && failed(sorted).isEmpty()
+                && (!endings.isEmpty() || sorted.isEmpty());
         return new TrialResult(
                 overall.verdict() == Verdict.PASSED && !notDone.isEmpty() ? Verdict.INCONCLUSIVE : overall.verdict(),
-                overall.reason()
-                        + notDone.stream().map("\n"::concat).collect(Collectors.joining())
-                        + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
+                overall.reason() + rest + (substitutes.standIns() ? "\nStand-ins ran in place of the tasks." : ""),
                 sorted,
                 warnings.stream().distinct().toList(),
-                substitutes);
+                substitutes,
+                // What was not done follows from an early end.
+                hasEnded ? List.of(overall.type().finding(overall.reason() + rest)) : notDone);
+    }
+
+    private static List<JobTried> failed(List<JobTried> results) {
+        return results.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
     }
 
     static Ending overall(List<JobTried> results, List<Ending> endings, boolean isAllDone) {
-        List<JobTried> failed =
-                results.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
+        List<JobTried> failed = failed(results);
         List<JobTried> unknown = results.stream()
                 .filter(one -> one.verdict() != Verdict.PASSED
-                        && (!one.cameBackUnchecked() || Findings.has(one, Findings.WORK_NOT_CHECKED)))
+                        && (!one.cameBackUnchecked() || FindingType.WORK_NOT_CHECKED.isIn(one)))
                 .toList();
         if (!failed.isEmpty()) {
             return new Ending(Verdict.FAILED, "The job did not survive:" + listed(failed));
         }
         if (!endings.isEmpty()) {
             // A job that starts on one cluster and not on another is not shown to be broken.
-            boolean agree = results.stream().allMatch(one -> Findings.has(one, Findings.SKIPPED))
+            boolean agree = results.stream().allMatch(one -> FindingType.SKIPPED.isIn(one))
                     && endings.stream().map(Ending::verdict).distinct().count() == 1;
-            return agree
-                    ? endings.get(0)
-                    : new Ending(Verdict.INCONCLUSIVE, endings.get(0).reason());
+            Ending first = endings.get(0);
+            return agree || first.verdict() == Verdict.INCONCLUSIVE
+                    ? first
+                    : new Ending(Verdict.INCONCLUSIVE, first.reason());
         }
         if (results.isEmpty()) {
             return new Ending(Verdict.VACUOUS, "None of the chosen disturbances applies to this job.");

@@ -131,7 +131,8 @@ final class Round {
                                             .file,
                                     job.substitutes,
                                     jobs.missingServices(job.groups),
-                                    stage.notes.findings(job),
+                                    List.of(),
+                                    stage.notes.sightings(job),
                                     Optional.ofNullable(lacking.get(job)),
                                     backAfter.getOrDefault(job, Duration.ZERO),
                                     leftovers.getOrDefault(job, List.of()),
@@ -176,8 +177,8 @@ final class Round {
             disks = compareDisks(disks);
             leftBefore = left;
             left = stage.victims.left();
-        } while (!left.isEmpty() && !left.equals(leftBefore) && unhealthy.isEmpty() && !stage.notes.hasFailure());
-        String why = unhealthy.isEmpty() && !stage.notes.hasFailure() ? "" : ", since a job had failed before";
+        } while (!left.isEmpty() && !left.equals(leftBefore) && unhealthy.isEmpty() && !stage.notes.hasWaitedInVain());
+        String why = unhealthy.isEmpty() && !stage.notes.hasWaitedInVain() ? "" : ", since a job had failed before";
         left.forEach((group, things) ->
                 stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why));
         cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()

@@ -5,10 +5,13 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.jobs.InconclusiveException;
@@ -37,7 +40,8 @@ public final class TrialRun {
         this.options = options;
         this.agenda = new Agenda(options.selection.all());
         options.idleOptions()
-                .forEach(option -> agenda.notDone(option + " was not used, since nothing disturbed the jobs."));
+                .forEach(option -> agenda.notDone(
+                        FindingType.INCONCLUSIVE, option + " was not used, since nothing disturbed the jobs."));
     }
 
     /**
@@ -131,7 +135,10 @@ public final class TrialRun {
         TrialResult result = Results.of(
                 parts.stream().flatMap(results).toList(),
                 deciding.stream().flatMap(part -> part.ending().stream()).toList(),
-                agenda.notDone().stream().map(first.redaction()::apply).toList(),
+                agenda.notDone().stream()
+                        .map(one -> new Finding(
+                                one.id(), one.kind(), first.redaction().apply(one.text()), one.duration()))
+                        .toList(),
                 parts.stream().flatMap(warnings).toList(),
                 parts.get(parts.size() - 1).substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.CheckRecord.Run;
@@ -12,6 +13,8 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Troubles;
 import java.time.Duration;
@@ -21,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -29,11 +31,6 @@ import java.util.stream.Stream;
 
 /** A round without its {@link TroubledTime}. A failure that it still has is the job's own. */
 final class CalmRound {
-    /** Failures that are judged from requests, runs of the check and spans, and so from the calm part of these. */
-    private static final Set<String> TIMED = Set.of("failed-requests", "outage", "check-failed");
-
-    private static final Set<String> OF_THE_FILES = Set.of("changed-port", "removed-service");
-
     /** Half of the shortest time that requests get to succeed again. */
     private static final int FAILING_SECONDS = 15;
 
@@ -84,18 +81,18 @@ final class CalmRound {
      * @param calm the job's findings in the {@link #record}
      */
     boolean stands(Finding failure, List<Finding> calm) {
-        String id = failure.id();
-        // No trouble elsewhere explains that an instance leaves its data behind, unless nothing else has moved it.
-        if (OF_THE_FILES.contains(id)
-                || (GroupData.isLoss(failure) && whole.impact().kind() != Kind.INDIRECT)) {
-            return true;
-        }
-        if (TIMED.contains(id)) {
-            return calm.stream().anyMatch(other -> other.id().equals(id) && Findings.anyFailure(List.of(other)));
-        }
-        return switch (id) {
-            case "not-back" -> failingSeconds() >= FAILING_SECONDS;
-            case "dependency" -> hasCallerFailed();
+        FindingType type = FindingType.of(failure.id()).orElseThrow();
+        return switch (type) {
+            // The files alone show these.
+            case CHANGED_PORT, REMOVED_SERVICE -> true;
+            // No trouble elsewhere explains that an instance leaves its data behind, unless nothing else has moved it.
+            case WRITES_LOST, DATA_LEFT_BEHIND, DATA_NOT_USED ->
+                whole.impact().kind() != Kind.INDIRECT || !troubled.explainsTheOutcome();
+            // These are judged from requests, runs of the check and spans, and so from the calm part of those.
+            case FAILED_REQUESTS, OUTAGE, CHECK_FAILED ->
+                Findings.anyFailure(calm.stream().filter(type::matches).toList());
+            case NOT_BACK -> failingSeconds() >= FAILING_SECONDS;
+            case DEPENDENCY -> hasCallerFailed();
             default -> !troubled.explainsTheOutcome();
         };
     }
@@ -177,12 +174,19 @@ final class CalmRound {
                 job.substitutes(),
                 job.missingServices(),
                 job.findings(),
+                job.sightings().stream().map(this::calm).toList(),
                 job.unhealthy(),
                 Duration.ofNanos(Math.max(0, job.backAfter().toNanos() - troubledNanos)),
                 job.leftovers(),
                 job.groups().stream().map(this::calm).toList(),
                 job.badReleases(),
                 job.phases());
+    }
+
+    private Sighting calm(Sighting sighting) {
+        return sighting instanceof WithoutConsul time
+                ? new WithoutConsul(troubled.calm(time.from()), troubled.calm(time.to()))
+                : sighting;
     }
 
     private GroupRecord calm(GroupRecord seen) {

@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -60,7 +60,8 @@ public final class Causes {
                 && output.stream().skip(Math.max(0, output.size() - 1)).allMatch(told::contains);
         return causes.findings.stream()
                 .filter(cause -> !quotesEnd
-                        || !Set.of("task-ended", "not-restarted", "vault-login").contains(cause.id()))
+                        || !Findings.isAny(
+                                cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED, FindingType.VAULT_LOGIN))
                 .map(Finding::text)
                 .toList();
     }
@@ -73,15 +74,13 @@ public final class Causes {
                     .map(one -> one.allocation().id())
                     .distinct()
                     .count();
-            findings.add(Findings.cause(
-                    "template-restart",
+            findings.add(FindingType.TEMPLATE_RESTART.finding(
                     "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
                                     .formatted(task, Phrases.count(instances, "instance"), group)
                             + " instances at once, but for the template's splay, and leaves them listed as healthy."));
             if (templatesOf(task).anyMatch(TemplateBlock::isEnvironment)) {
                 findings.add(
-                        Findings.cause(
-                                "template-restart",
+                        FindingType.TEMPLATE_RESTART.finding(
                                 "A template with env = true can only restart task " + task
                                         + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
                 splay(task);
@@ -104,8 +103,7 @@ public final class Causes {
                 .filter(any -> group.count() > 1)
                 .forEach(template -> advice.add(new Advice(
                         "splay",
-                        "Let each instance wait for a random time before it restarts, so that the others go on. Requests to the one that restarts still fail."
-                                + Phrases.line(template.origin()),
+                        "Let each instance wait for a random time before it restarts, so that the others go on. Requests to the one that restarts still fail.",
                         """
                         group "%s" {
                           task "%s" {
@@ -114,15 +112,15 @@ public final class Causes {
                               splay       = "%ds"
                             }
                           }
-                        }""".formatted(group.name(), task, template.destination(), LONG_SPLAY.toSeconds()))));
+                        }""".formatted(group.name(), task, template.destination(), LONG_SPLAY.toSeconds()),
+                        Findings.location(template.origin()))));
     }
 
     private void restartsByChecks() {
         events.restarts("healthcheck").stream()
                 .findFirst()
-                .ifPresent(one -> findings.add(Findings.cause(
-                        "check-restart",
-                        "Nomad restarted " + one.subject() + " by its check_restart ("
+                .ifPresent(one -> findings.add(
+                        FindingType.CHECK_RESTART.finding("Nomad restarted " + one.subject() + " by its check_restart ("
                                 + one.event().displayMessage()
                                 + "). Raise its grace or limit, and check only what a restart can mend.")));
     }
@@ -131,10 +129,8 @@ public final class Causes {
     private void ends() {
         events.firstEnd().ifPresent(this::end);
         events.firstNotRestarted()
-                .ifPresent(one -> findings.add(Findings.cause(
-                        "not-restarted",
-                        "Nomad did not restart " + one.subject() + ": "
-                                + one.event().displayMessage() + ". The block restart decides that.")));
+                .ifPresent(one -> findings.add(FindingType.NOT_RESTARTED.finding("Nomad did not restart "
+                        + one.subject() + ": " + one.event().displayMessage() + ". The block restart decides that.")));
     }
 
     private void end(Happened one) {
@@ -145,30 +141,26 @@ public final class Causes {
                 .findFirst();
         if (VaultLogin.hasFailed(event)) {
             findings.add(
-                    Findings.cause(
-                            "vault-login",
+                    FindingType.VAULT_LOGIN.finding(
                             "Nomad killed " + one.subject() + ", since it got no token from Vault: "
                                     + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
                                     + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
         } else if (taken.isPresent()) {
-            findings.add(Findings.cause(
-                    "port-taken",
+            findings.add(FindingType.PORT_TAKEN.finding(
                     "A port of " + one.subject() + " was taken: " + Phrases.shortened(taken.get(), LONGEST_OUTPUT)
                             + ". Declare the port in the block network and listen on NOMAD_PORT_<label>, so that Nomad keeps"
                             + " instances apart."));
         } else if (event.details().getOrDefault("oom_killed", "").equals("true")) {
-            findings.add(Findings.cause(
-                    "out-of-memory", "The kernel killed " + one.subject() + " for lack of memory. Raise its memory."));
+            findings.add(FindingType.OUT_OF_MEMORY.finding(
+                    "The kernel killed " + one.subject() + " for lack of memory. Raise its memory."));
         } else {
             String last = lines.isEmpty()
                     ? ""
                     : "; its last output: " + Phrases.shortened(lines.get(lines.size() - 1), LONGEST_OUTPUT);
-            findings.add(Findings.cause(
-                    "task-ended",
-                    (one.isExit()
-                                    ? "Without being told to, " + one.subject() + " ended"
-                                    : "Nomad could not run " + one.subject())
-                            + " (" + event.displayMessage() + ")" + last));
+            findings.add(FindingType.TASK_ENDED.finding((one.isExit()
+                            ? "Without being told to, " + one.subject() + " ended"
+                            : "Nomad could not run " + one.subject())
+                    + " (" + event.displayMessage() + ")" + last));
         }
     }
 
@@ -187,18 +179,15 @@ public final class Causes {
         String mode = template.changeMode();
         if (mode.equals("noop")) {
             findings.add(
-                    Findings.cause(
-                            "stale-template",
+                    FindingType.STALE_TEMPLATE.finding(
                             subject
                                     + ", but has change_mode = \"noop\": the task is not told when they move, and keeps the old addresses."));
             changeMode(
                     task, "noop", "Tell the task when the file changes; use the signal that its program reloads on.");
         } else if (mode.equals("signal")) {
-            findings.add(Findings.cause(
-                    "stale-template",
-                    subject + ", and sends " + template.changeSignal()
-                            + " when they move. Check that the program reloads on that change_signal; else use change_mode = \"restart\""
-                            + " with a splay."));
+            findings.add(FindingType.STALE_TEMPLATE.finding(subject + ", and sends " + template.changeSignal()
+                    + " when they move. Check that the program reloads on that change_signal; else use change_mode = \"restart\""
+                    + " with a splay."));
         }
     }
 
@@ -210,8 +199,10 @@ public final class Causes {
                 // Nomad refuses a signal for these: a process cannot load its environment again.
                 .filter(template -> !template.isEnvironment())
                 .filter(template -> !template.calls().isEmpty())
-                .forEach(template ->
-                        advice.add(new Advice("change_mode", why + Phrases.line(template.origin()), """
+                .forEach(template -> advice.add(new Advice(
+                        "change_mode",
+                        why,
+                        """
                         group "%s" {
                           task "%s" {
                             template {
@@ -220,8 +211,8 @@ public final class Causes {
                               change_signal = "SIGHUP"
                             }
                           }
-                        }""".formatted(
-                                        group.name(), task, template.destination()))));
+                        }""".formatted(group.name(), task, template.destination()),
+                        Findings.location(template.origin()))));
     }
 
     private Stream<TemplateBlock> templatesOf(String task) {
@@ -234,21 +225,17 @@ public final class Causes {
     void earlyCheck(ServiceProbe probe, Duration time) {
         boolean hasCheck =
                 probe.registrations().stream().anyMatch(block -> !block.checks().isEmpty());
-        findings.add(Findings.cause(
-                "early-check",
-                (hasCheck
-                                ? "The check of service " + probe.service() + " passed"
-                                : "Nomad listed service " + probe.service())
-                        + " before a new instance was ready: it failed requests for " + Phrases.seconds(time)
-                        + ". Let a check ask what clients ask, at their port."));
+        findings.add(FindingType.EARLY_CHECK.finding((hasCheck
+                        ? "The check of service " + probe.service() + " passed"
+                        : "Nomad listed service " + probe.service())
+                + " before a new instance was ready: it failed requests for " + Phrases.seconds(time)
+                + ". Let a check ask what callers ask, at their port."));
     }
 
     /** Explains that the user's check failed while instances were replaced that passed their own. */
     void weakCheck(ServiceProbe probe) {
-        findings.add(Findings.cause(
-                "early-check",
-                "Nomad took the new instances of service " + probe.service()
-                        + " for healthy while your check failed. If their"
-                        + " check passed before the service was ready, let it ask what yours asks."));
+        findings.add(FindingType.EARLY_CHECK.finding("Nomad took the new instances of service " + probe.service()
+                + " for healthy while your check failed. If their"
+                + " check passed before the service was ready, let it ask what yours asks."));
     }
 }

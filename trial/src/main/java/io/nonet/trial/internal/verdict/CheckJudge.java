@@ -1,9 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.CheckRecord.Run;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -38,8 +38,7 @@ public final class CheckJudge {
                 round.groups().stream().map(GroupRecord::group).toList());
         return runs.lastError()
                 .filter(any -> round.impact().has(Trait.MAKES_UP_VALUES))
-                .map(error -> List.of(Findings.note(
-                        Findings.NOT_SHOWN,
+                .map(error -> List.of(FindingType.NOT_SHOWN.finding(
                         "Your check fails with the value that Nonet made up, which may be right: " + error)))
                 .orElseGet(() -> judge(runs.during(), runs.after(), mayFail, round.acceptedLimits()));
     }
@@ -56,10 +55,10 @@ public final class CheckJudge {
         long failed =
                 runs.during().stream().filter(run -> run.error().isPresent()).count();
         if (failed > 0) {
-            findings.add(Findings.note(
-                    "check-failed",
+            findings.add(FindingType.CHECK_FAILED.excused(
                     "your check failed in " + failed + " of " + runs.during().size()
-                            + " runs before the jobs were back"));
+                            + " runs before the jobs were back",
+                    Optional.empty()));
         }
         findings.addAll(judge(List.of(), runs.after(), true, Limits.DEFAULT));
         return findings;
@@ -69,7 +68,7 @@ public final class CheckJudge {
         List<Finding> findings = new ArrayList<>();
         Optional<String> atLast = after.get(after.size() - 1).error();
         atLast.ifPresent(error ->
-                findings.add(Findings.failure("check-failed", "your check failed after the disturbance: " + error)));
+                findings.add(FindingType.CHECK_FAILED.finding("your check failed after the disturbance: " + error)));
         List<Run> all = Stream.concat(during.stream(), atLast.isEmpty() ? after.stream() : Stream.empty())
                 .toList();
         List<String> errors = all.stream().flatMap(run -> run.error().stream()).toList();
@@ -90,8 +89,8 @@ public final class CheckJudge {
                                 errors.get(0));
         findings.add(
                 !mayFail || neverPassed || tooLong
-                        ? Findings.failure("check-failed", text, longest)
-                        : Findings.note("check-failed", text, longest));
+                        ? FindingType.CHECK_FAILED.finding(text, longest)
+                        : FindingType.CHECK_FAILED.excused(text, Optional.of(longest)));
         return findings;
     }
 

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -122,7 +123,8 @@ final class DataAdvice {
                       destination = "%4$s"
                     }
                   }
-                }""".formatted(group.name(), source, home.task(), home.destination())));
+                }""".formatted(group.name(), source, home.task(), home.destination()),
+                Findings.location(group.origin())));
     }
 
     /** Docker's driver binds a path in the allocation's folder even if the client allows no volumes. */
@@ -138,7 +140,8 @@ final class DataAdvice {
                         + " The group's ephemeral_disk moves only alloc/data and local, so mount alloc/data there"
                         + (hasVolumes ? ": add this entry to the task's volumes." : ".")
                         + " Nomad cannot move it when a client is lost.",
-                inConfig(home.task(), line)));
+                inConfig(home.task(), line),
+                Findings.location(group.origin())));
     }
 
     private void hostName(String task) {
@@ -153,7 +156,8 @@ final class DataAdvice {
                 "hostname",
                 "Task " + task
                         + " names its data after its host, and each new container has another name. Give it a fixed one.",
-                joinsGroup ? inGroup(block("network", line)) : inConfig(task, line)));
+                joinsGroup ? inGroup(block("network", line)) : inConfig(task, line),
+                Findings.location(group.origin())));
     }
 
     private void ephemeralDisk() {
@@ -167,12 +171,12 @@ final class DataAdvice {
                     sticky  = true
                     migrate = true
                   }
-                }""".formatted(group.name())));
+                }""".formatted(group.name()),
+                Findings.location(group.origin())));
     }
 
     private void stays(boolean isOnClient) {
-        findings.add(Findings.cause(
-                "data-stays",
+        findings.add(FindingType.DATA_STAYS.finding(
                 isOnClient
                         ? "A volume or path of a client stays there, whatever ephemeral_disk says, and Nomad may start the"
                                 + " replacement anywhere. Tie " + group

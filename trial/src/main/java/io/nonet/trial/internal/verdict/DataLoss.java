@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,12 +24,6 @@ import java.util.stream.Stream;
  * @param unseen the folders that have more files than were looked at
  */
 public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
-    private static final String LEFT_BEHIND = "data-left-behind";
-    private static final String NOT_USED = "data-not-used";
-
-    /** The ids of the findings that a replacement runs without its data. */
-    static final Set<String> IDS = Set.of(LEFT_BEHIND, NOT_USED);
-
     /** A user knows a database by the files that it works on, and by its large ones. */
     private static final Comparator<File> TELLING = Comparator.comparing((File file) -> !file.has(Disk.Sign.OPEN))
             .thenComparing(file -> !file.has(Disk.Sign.SYNCED))
@@ -133,29 +126,28 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         String excuse = "If the job gets it back, show that with --check; if it does not need it, say so with --cache.";
         where(Fate.LEFT_BEHIND)
                 .map(files -> "The data of " + group + " was left behind: its replacement started without " + files)
-                .ifPresent(text -> findings.add(loss(LEFT_BEHIND, text, excuse, checkPassed)));
+                .ifPresent(text -> findings.add(loss(FindingType.DATA_LEFT_BEHIND, text, excuse, checkPassed)));
         paths(Fate.NOT_USED, Fate.NAMED_AFTER_HOST)
                 .map(files -> "The data of " + group + " is still there, but its replacement made new files beside it,"
                         + " and does not use " + files)
-                .ifPresent(text -> findings.add(loss(NOT_USED, text, excuse, checkPassed)));
+                .ifPresent(text -> findings.add(loss(FindingType.DATA_NOT_USED, text, excuse, checkPassed)));
         paths(Fate.SHRUNK)
                 .map(files -> "After its restart, " + group + " has less in " + files + " than before, or nothing")
-                .ifPresent(text -> findings.add(
-                        loss("data-shrunk", text, "If it only tidied up, show that with --check.", checkPassed)));
+                .ifPresent(text -> findings.add(loss(
+                        FindingType.DATA_SHRUNK, text, "If it only tidied up, show that with --check.", checkPassed)));
         where(Fate.NO_DATA)
                 .ifPresent(
                         files -> findings.add(
-                                Findings.note(
-                                        "other-files",
+                                FindingType.OTHER_FILES.finding(
                                         "The replacement in " + group + " does not have " + files
                                                 + ". Nonet takes that for a log, a cache or a file that is written anew, and not for data.")));
         return findings;
     }
 
-    private static Finding loss(String id, String text, String excuse, boolean checkPassed) {
+    private static Finding loss(FindingType type, String text, String excuse, boolean checkPassed) {
         return checkPassed
-                ? Findings.note(id, text + ". Your check passed nevertheless.")
-                : Findings.failure(id, text + ". " + excuse);
+                ? type.excused(text + ". Your check passed nevertheless.", Optional.empty())
+                : type.finding(text + ". " + excuse);
     }
 
     /** What Nonet cannot tell about a group's files. */

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
 import io.nonet.trial.internal.advice.ReleaseAdvice;
@@ -32,12 +33,12 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         Group group = seen.group();
         Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
         if (round.impact().has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
-            causes.findings.removeIf(cause -> cause.id().equals("task-ended"));
+            causes.findings.removeIf(FindingType.TASK_ENDED::matches);
         }
         if (release().isPresent()) {
             // Nonet has made these itself.
-            causes.findings.removeIf(cause ->
-                    Set.of("task-ended", "not-restarted", "check-restart").contains(cause.id()));
+            causes.findings.removeIf(cause -> Findings.isAny(
+                    cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED, FindingType.CHECK_RESTART));
         }
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
@@ -74,7 +75,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     private List<Advice> adviceAfter(BadRelease release, List<Advice> usual) {
         boolean hasLostAll = new ReleaseJudge(round, seen, release).hasLostAll();
         boolean failedAtCanary = seen.group().block().update().canary().orElse(0) > 0
-                && job.findings().stream().anyMatch(note -> note.id().equals(Findings.CANARY_USED))
+                && new SightingJudge(round, job).findings().stream().anyMatch(FindingType.CANARY_USED::matches)
                 && traffic().stream().anyMatch(some -> !some.requests().failed().isEmpty());
         return Stream.concat(
                         ReleaseAdvice.of(

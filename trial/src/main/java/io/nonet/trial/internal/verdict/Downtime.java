@@ -8,6 +8,7 @@ import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
@@ -167,8 +168,7 @@ final class Downtime {
     }
 
     Finding note() {
-        return Findings.note(
-                "downtime",
+        return FindingType.DOWNTIME.finding(
                 "The outage of " + group + " had "
                         + named().stream()
                                 .map(phase -> Phrases.seconds(of(phase)) + " in which " + words(phase))
@@ -240,7 +240,7 @@ final class Downtime {
                 && group.block().update().canary().orElse(0) == 0) {
             advice.add(change(
                     "shutdown_delay",
-                    "Stop the only instance at once. While it waits, clients do not find it, and its replacement cannot start.",
+                    "Stop the only instance at once. While it waits, callers do not find it, and its replacement cannot start.",
                     noDelay()));
         }
         if (isLong(Phase.STARTING) && !lackedAService) {
@@ -272,13 +272,14 @@ final class Downtime {
                 .formatted(service.name(), check.type(), SHORT_INTERVAL.toSeconds());
         return new Advice(
                 "interval",
-                "Check more often. Clients find a new instance only when its check has passed, up to "
-                        + Phrases.seconds(check.interval()) + " after it is ready." + Phrases.line(check.origin()),
-                inGroup(service.task().map(task -> inTask(task, lines)).orElse(lines)));
+                "Check more often. Callers find a new instance only when its check has passed, up to "
+                        + Phrases.seconds(check.interval()) + " after it is ready.",
+                inGroup(service.task().map(task -> inTask(task, lines)).orElse(lines)),
+                Findings.location(check.origin()));
     }
 
     private Advice change(String stanza, String why, String lines) {
-        return new Advice(stanza, why + Phrases.line(group.block().origin()), inGroup(lines));
+        return new Advice(stanza, why, inGroup(lines), Findings.location(group.origin()));
     }
 
     private String inGroup(String lines) {

@@ -1,8 +1,8 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Phase;
 import io.nonet.trial.internal.round.Requests;
 import java.util.LinkedHashMap;
@@ -29,10 +29,8 @@ final class FailedPhases {
                         .reduce("before its rollout", (earlier, later) -> later),
                 1,
                 Integer::sum));
-        return Optional.of(Findings.note(
-                "phases",
-                counts.entrySet().stream()
-                        .map(phase -> (phase.getValue() == 0 ? "none" : phase.getValue()) + " " + phase.getKey())
-                        .collect(Collectors.joining(", ", "Failed requests: ", "."))));
+        return Optional.of(FindingType.PHASES.finding(counts.entrySet().stream()
+                .map(phase -> (phase.getValue() == 0 ? "none" : phase.getValue()) + " " + phase.getKey())
+                .collect(Collectors.joining(", ", "Failed requests: ", "."))));
     }
 }

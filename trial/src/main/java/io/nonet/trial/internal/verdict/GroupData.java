@@ -3,6 +3,7 @@ package io.nonet.trial.internal.verdict;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Findings;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
 
 /** Whether a group has kept its data: by the records that Nonet wrote to its servers, and for all else by its files. */
 final class GroupData {
-    private static final String LOST = "writes-lost";
-
     /** Without the files of caches, and of servers whose records are all there. */
     final DataLoss files;
 
@@ -48,12 +47,6 @@ final class GroupData {
                 file -> isCache(file)
                         || writes().anyMatch(one -> one.task().equals(file.task())
                                 && one.areAllThere().orElse(false)));
-    }
-
-    /** Whether a finding shows a loss that no trouble in the cluster can explain. */
-    static boolean isLoss(Finding finding) {
-        return finding.kind().equals(Finding.FAILURE)
-                && (finding.id().equals(LOST) || DataLoss.IDS.contains(finding.id()));
     }
 
     private boolean isCache(String service) {
@@ -101,20 +94,18 @@ final class GroupData {
     private static Finding judge(ServiceProbe probe, Writes writes) {
         String subject = "Service " + probe.service() + " (" + probe.call().method() + "): ";
         if (writes.notRead().isPresent()) {
-            return Findings.note(
-                    Findings.NOT_SHOWN,
-                    subject + "Nonet could not read its writes back: "
-                            + writes.notRead().get() + ".");
+            return FindingType.NOT_SHOWN.finding(subject + "Nonet could not read its writes back: "
+                    + writes.notRead().get() + ".");
         }
         String counts = subject + Phrases.count(writes.acknowledged(), "write") + " acknowledged, "
                 + (writes.acknowledged() - writes.lost()) + " there";
         if (writes.lost() == 0) {
-            return Findings.note("writes", counts + ".");
+            return FindingType.WRITES.finding(counts + ".");
         }
         String ifCache = writes.looksLikeACache()
                 ? " It is set up like a cache; if it is one, say so with --cache " + probe.service() + "."
                 : "";
-        return Findings.failure(LOST, counts + ", " + writes.lost() + " lost." + ifCache);
+        return FindingType.WRITES_LOST.finding(counts + ", " + writes.lost() + " lost." + ifCache);
     }
 
     /** Adds what would have kept the data. */
@@ -151,6 +142,7 @@ final class GroupData {
                                 task,
                                 weakness.arguments().stream()
                                         .map(one -> '"' + one + '"')
-                                        .collect(Collectors.joining(", "))));
+                                        .collect(Collectors.joining(", "))),
+                Findings.location(group.origin()));
     }
 }

@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.round.Findings;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.KeptConnection;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** Tells what happened to the clients that keep their connections open. That is no failure: a pool must expect to lose one. */
 final class KeptConnections {
-    private static final String ID = "kept-connections";
-
     private KeptConnections() {}
 
     /** Empty if none of them ended. */
@@ -36,15 +34,13 @@ final class KeptConnections {
                             .flatMap(one -> one.error().stream())
                             .distinct()
                             .toList())
-                    + "), so a client must connect again and repeat it");
+                    + "), so a caller must connect again and repeat it");
         }
         if (hung > 0) {
-            parts.add(hung + " stayed open without an answer, so a client needs a time limit of its own");
+            parts.add(hung + " stayed open without an answer, so a caller needs a time limit of its own");
         }
-        return Optional.of(Findings.note(
-                ID,
-                "Of the connections that clients kept open to service "
-                        + some.probe().service() + ", as pools do, " + String.join("; ", parts) + "."));
+        return Optional.of(FindingType.KEPT_CONNECTIONS.finding("Of the connections that callers kept open to service "
+                + some.probe().service() + ", as pools do, " + String.join("; ", parts) + "."));
     }
 
     private static boolean hasHung(KeptConnection connection) {

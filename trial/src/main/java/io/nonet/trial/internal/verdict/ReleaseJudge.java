@@ -2,10 +2,10 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.BadRelease.Defect;
 import io.nonet.trial.internal.round.BadRelease.Outcome;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Judges what Nomad did with a bad release of one group. Its requests are judged as in any round. */
 record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
     List<Finding> findings() {
-        return Stream.concat(failure().stream(), Stream.of(Findings.note("bad-release", story(), release.after())))
+        return Stream.concat(failure().stream(), Stream.of(FindingType.BAD_RELEASE.finding(story(), release.after())))
                 .toList();
     }
 
@@ -57,20 +57,16 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
 
     private Optional<Finding> failure() {
         if (release.outcome() == Outcome.ACCEPTED) {
-            return Optional.of(Findings.failure(
-                    "bad-release-accepted",
-                    "Nomad took the broken version of " + group()
-                            + " for a good one. Every instance has its defect until an operator goes back."
-                            + (group().hasDeployments()
-                                    ? ""
-                                    : " No line of the file helps: Nomad " + group().nomad()
-                                            + " does not look at the health of a system job's new instances.")));
+            return Optional.of(FindingType.BAD_RELEASE_ACCEPTED.finding("Nomad took the broken version of " + group()
+                    + " for a good one. Every instance has its defect until an operator goes back."
+                    + (group().hasDeployments()
+                            ? ""
+                            : " No line of the file helps: Nomad " + group().nomad()
+                                    + " does not look at the health of a system job's new instances.")));
         }
         if (!comesBack()) {
-            return Optional.of(Findings.failure(
-                    "not-reverted",
-                    "No old instance of " + group()
-                            + " is left, and Nomad does not go back. It is down until an operator does."));
+            return Optional.of(FindingType.NOT_REVERTED.finding("No old instance of " + group()
+                    + " is left, and Nomad does not go back. It is down until an operator does."));
         }
         Duration down = round.downFor(seen).plus(computedOutage());
         boolean isAccepted = round.isSingle(group())
@@ -78,8 +74,7 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
                         .maxOutage()
                         .map(limit -> down.compareTo(limit) <= 0)
                         .orElse(true);
-        return Optional.of(Findings.failure(
-                        "outage",
+        return Optional.of(FindingType.OUTAGE.finding(
                         "No old instance of " + group() + " is left, so it is down for " + Phrases.time(down)
                                 + ", until Nomad has gone back"
                                 + (round.isSingle(group()) ? round.limits().tooLong() : "") + ".",

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.image.ClientPulls;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -9,6 +10,7 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.Findings;
@@ -50,6 +52,7 @@ public final class RoundJudge {
     private final Impact impact;
     private final List<Traffic> traffic;
     private final List<Finding> ofCheck;
+    private final List<Finding> ofSightings;
     private final List<Finding> findings = new ArrayList<>();
     private final List<Advice> advice = new ArrayList<>();
     /** The groups whose services suffered. */
@@ -62,6 +65,7 @@ public final class RoundJudge {
         this.traffic = round.traffic().stream()
                 .filter(some -> groups().anyMatch(some.probe()::reaches))
                 .toList();
+        this.ofSightings = new SightingJudge(round, job).findings();
         this.ofCheck = CheckJudge.findings(round);
     }
 
@@ -125,7 +129,7 @@ public final class RoundJudge {
     /** Whether the disturbance itself has seen a job fail. */
     private static boolean hasFailedMidway(RoundRecord round) {
         return round.traffic().stream().anyMatch(some -> some.stillFailing().isPresent())
-                || round.jobs().stream().anyMatch(job -> Findings.anyFailure(job.findings()));
+                || round.jobs().stream().anyMatch(job -> Findings.anyFailure(new SightingJudge(round, job).findings()));
     }
 
     private Stream<Group> groups() {
@@ -134,22 +138,22 @@ public final class RoundJudge {
 
     /** Adds the failures, and the notes that come with them. */
     private void findFailures() {
-        findings.addAll(job.findings());
+        findings.addAll(ofSightings);
         job.unhealthy()
-                .ifPresent(words -> findings.add(Findings.failure("unhealthy", "The job did not come back: " + words)));
-        releases().forEach(release -> findings.addAll(release.findings()));
-        traffic.forEach(this::judgeRequests);
+                .ifPresent(words -> findings.add(FindingType.UNHEALTHY.finding("The job did not come back: " + words)));
+        releases().forEach(release -> add(release.seen().group().origin(), release.findings()));
+        traffic.forEach(some -> about(serviceOf(some.probe()), () -> judgeRequests(some)));
         FailedPhases.note(
                         job.phases(),
                         traffic.stream()
                                 .flatMap(some -> some.requests().failed().stream())
                                 .toList())
                 .ifPresent(findings::add);
-        job.groups().forEach(this::judgeGroup);
+        job.groups().forEach(seen -> about(seen.group().origin(), () -> judgeGroup(seen)));
         findings.addAll(ofCheck);
         judgeAllocations();
         judgeReturnOfPower();
-        job.leftovers().forEach(words -> findings.add(Findings.failure("left-over", words)));
+        job.leftovers().forEach(words -> findings.add(FindingType.LEFT_OVER.finding(words)));
     }
 
     private JobTried verdict() {
@@ -160,20 +164,20 @@ public final class RoundJudge {
                     new Diagnosis(round, job, seen, suffered.contains(seen.group()), Findings.anyFailure(ofCheck));
             if (hasFailed) {
                 Causes causes = diagnosis.causes();
-                findings.addAll(causes.findings);
+                add(seen.group().origin(), causes.findings);
                 advice.addAll(causes.advice);
             }
             advice.addAll(diagnosis.advice(hasFailed));
             Downtime.of(round, seen, lackedAService(seen.group()))
                     .filter(any -> round.isSingle(seen.group()) && !impact.has(Trait.BREAKS_RELEASE))
                     .ifPresent(downtime -> {
-                        findings.add(downtime.note());
+                        add(seen.group().origin(), List.of(downtime.note()));
                         advice.addAll(
                                 suffered.contains(seen.group()) ? downtime.advice(diagnosis.mayHaveTwin()) : List.of());
                     });
         }
         if (impact.has(Trait.TAKES_CLIENT_AWAY)) {
-            job.groups().forEach(this::notePinned);
+            job.groups().forEach(seen -> about(seen.group().origin(), () -> notePinned(seen)));
         }
         Coverage coverage = Coverage.of(round, job);
         Ruling ruling = rule(coverage);
@@ -197,11 +201,44 @@ public final class RoundJudge {
                         job.file(),
                         coverage.asked(),
                         coverage.notChecked(),
-                        findings.stream().distinct().toList(),
+                        located(),
                         job.groups().stream()
                                 .filter(seen -> round.isSingle(seen.group()))
                                 .map(this::single)
                                 .toList())));
+    }
+
+    /** Gives the line of a block to all that a part of the judge finds. */
+    private void about(Origin block, Runnable judge) {
+        int before = findings.size();
+        judge.run();
+        findings.subList(before, findings.size()).replaceAll(finding -> Findings.at(block, finding));
+    }
+
+    /** In this job's file. A probe may also have the blocks of other jobs and versions. */
+    private Origin serviceOf(ServiceProbe probe) {
+        return groups().flatMap(group -> group.services().stream())
+                .filter(service -> service.name().equals(probe.service()))
+                .findFirst()
+                .orElseThrow()
+                .origin();
+    }
+
+    private void add(Origin block, List<Finding> some) {
+        some.forEach(finding -> findings.add(Findings.at(block, finding)));
+    }
+
+    /** What is about no single block gets the line of the first group that lacks instances, or else of the first. */
+    private List<Finding> located() {
+        Optional<Origin> likeliest = job.groups().stream()
+                .min(Comparator.comparing(seen ->
+                        seen.hasHealthy() && seen.after().size() >= seen.group().count()))
+                .map(seen -> seen.group().origin());
+        return findings.stream()
+                .map(finding ->
+                        likeliest.map(block -> Findings.at(block, finding)).orElse(finding))
+                .distinct()
+                .toList();
     }
 
     private Stream<ReleaseJudge> releases() {
@@ -228,8 +265,7 @@ public final class RoundJudge {
                         && limits.maxOutage()
                                 .filter(limit -> time.compareTo(limit) > 0)
                                 .isPresent())
-                .ifPresent(time -> findings.add(Findings.failure(
-                        "outage",
+                .ifPresent(time -> findings.add(FindingType.OUTAGE.finding(
                         "the job was back only " + Phrases.seconds(time) + " after the power" + limits.tooLong(),
                         time)));
     }
@@ -238,8 +274,7 @@ public final class RoundJudge {
         seen.pinnedTo()
                 .ifPresent(
                         client -> findings.add(
-                                Findings.note(
-                                        "pinned",
+                                FindingType.PINNED.finding(
                                         "Only " + client + " can run " + seen.group()
                                                 + ", which is pinned to it. While that host is away, nothing replaces its instances.")));
     }
@@ -252,7 +287,7 @@ public final class RoundJudge {
                 && !job.substitutes().standIns()
                 && backAfter().isEmpty()) {
             return excused(
-                    Findings.NOT_SHOWN,
+                    FindingType.NOT_SHOWN,
                     "The job does not work with the value that Nonet made up, which may be right. --stand-ins tests its templates alone.\n"
                             + failures);
         }
@@ -263,16 +298,15 @@ public final class RoundJudge {
                 .reduce((first, next) -> ClientPulls.isFailure(first.event()) ? first : next);
         if (Findings.anyFailure(findings) && pull.isPresent()) {
             return excused(
-                    "image-pull",
+                    FindingType.IMAGE_PULL,
                     "A client had to pull the image of " + pull.get().subject() + " meanwhile: "
                             + pull.get().event().displayMessage() + ". " + ClientPulls.REMEDY + ".\n" + failures);
         }
         if (Findings.anyFailure(findings)) {
             return round.troubles().map(this::ruleDespite).orElse(new Ruling(Verdict.FAILED, failures));
         }
-        Optional<Finding> notShown = findings.stream()
-                .filter(finding -> finding.id().equals(Findings.NOT_SHOWN))
-                .findFirst();
+        Optional<Finding> notShown =
+                findings.stream().filter(FindingType.NOT_SHOWN::matches).findFirst();
         if (notShown.isPresent()) {
             return new Ruling(Verdict.INCONCLUSIVE, notShown.get().text());
         }
@@ -280,7 +314,7 @@ public final class RoundJudge {
                 || traffic.stream().anyMatch(some -> some.probe().isChosen());
         if (!job.missingServices().isEmpty() && !isAskedByUser) {
             return inconclusive(
-                    "missing-service",
+                    FindingType.MISSING_SERVICE,
                     String.join("\n", job.missingServices())
                             + "\nIf the job works without it, show that with --request or --check.");
         }
@@ -288,15 +322,15 @@ public final class RoundJudge {
             boolean hasService =
                     groups().flatMap(group -> group.services().stream()).anyMatch(ServiceProbe::canAsk);
             if (round.jobs().size() > 1) {
-                uncheckedWork().ifPresent(words -> findings.add(Findings.note(Findings.WORK_NOT_CHECKED, words)));
+                uncheckedWork().ifPresent(words -> findings.add(FindingType.WORK_NOT_CHECKED.finding(words)));
             }
             return inconclusive(
-                    Finding.NOT_CHECKED,
+                    FindingType.NOT_CHECKED,
                     "The job came back, not checked: nothing was asked of it, and nothing checked its work. Check it with "
                             + (hasService ? "--request '[SERVICE] METHOD /PATH' or " : "") + "--check COMMAND.");
         }
         return uncheckedWork()
-                .map(words -> inconclusive(Findings.WORK_NOT_CHECKED, words))
+                .map(words -> inconclusive(FindingType.WORK_NOT_CHECKED, words))
                 .orElse(new Ruling(Verdict.PASSED, round.evidence()));
     }
 
@@ -320,7 +354,7 @@ public final class RoundJudge {
                 .filter(finding -> finding.kind().equals(Finding.FAILURE))
                 .collect(Collectors.partitioningBy(failure -> failsByItsFile || calm.stands(failure, ofCalm.findings)));
         if (byStanding.getOrDefault(true, List.of()).isEmpty()) {
-            return excused(Findings.CLUSTER_TROUBLE, Findings.excuse(troubles.words(), failures()));
+            return excused(FindingType.CLUSTER_TROUBLE, Findings.excuse(troubles.words(), failures()));
         }
         if (troubles.isTimed()) {
             findings.removeAll(byStanding.getOrDefault(false, List.of()));
@@ -348,14 +382,14 @@ public final class RoundJudge {
     }
 
     /** Withdraws what blames the job. */
-    private Ruling excused(String id, String reason) {
+    private Ruling excused(FindingType type, String reason) {
         advice.clear();
         findings.removeIf(finding -> !finding.kind().equals(Finding.NOTE));
-        return inconclusive(id, reason);
+        return inconclusive(type, reason);
     }
 
-    private Ruling inconclusive(String id, String reason) {
-        findings.add(Findings.note(id, reason));
+    private Ruling inconclusive(FindingType type, String reason) {
+        findings.add(type.finding(reason));
         return new Ruling(Verdict.INCONCLUSIVE, reason);
     }
 
@@ -365,10 +399,10 @@ public final class RoundJudge {
         List<Finding> found = new ArrayList<>();
         some.noWrites()
                 .ifPresent(why -> findings.add(
-                        Findings.note("no-writes", "Service " + probe.service() + " got no writes: " + why + ".")));
+                        FindingType.NO_WRITES.finding("Service " + probe.service() + " got no writes: " + why + ".")));
         KeptConnections.note(some).ifPresent(findings::add);
         some.stillFailing()
-                .ifPresent(words -> found.add(Findings.failure("not-back", "Requests do not succeed again. " + words)));
+                .ifPresent(words -> found.add(FindingType.NOT_BACK.finding("Requests do not succeed again. " + words)));
         if (impact.kind() == Kind.OUTAGE) {
             findings.addAll(found);
             return;
@@ -382,10 +416,8 @@ public final class RoundJudge {
         round.unready(some)
                 .filter(time -> found.isEmpty() && round.instances(probe) > 1)
                 .filter(time -> time.compareTo(limits.acceptableOutage()) > 0)
-                .ifPresent(time -> found.add(Findings.failure(
-                        "failed-requests",
-                        probe + ": a new instance failed its requests for " + Phrases.seconds(time),
-                        time)));
+                .ifPresent(time -> found.add(FindingType.FAILED_REQUESTS.finding(
+                        probe + ": a new instance failed its requests for " + Phrases.seconds(time), time)));
         findings.addAll(found);
         if (!found.isEmpty()) {
             suffered.addAll(groups);
@@ -453,8 +485,8 @@ public final class RoundJudge {
         if (judgesOutages && group.services().isEmpty() && limits.maxOutage().isPresent()) {
             Duration down = round.downFor(seen);
             if (down.compareTo(limits.acceptableOutage()) > 0) {
-                findings.add(Findings.failure(
-                        "outage", group + " was down for " + Phrases.seconds(down) + limits.tooLong(), down));
+                findings.add(FindingType.OUTAGE.finding(
+                        group + " was down for " + Phrases.seconds(down) + limits.tooLong(), down));
                 suffered.add(group);
             }
         }
@@ -465,14 +497,13 @@ public final class RoundJudge {
                 .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty() && !lackedAService(group))
                 .ifPresent(
                         one -> findings.add(
-                                Findings.failure(
-                                        "cannot-restart",
+                                FindingType.CANNOT_RESTART.finding(
                                         "After SIGKILL, " + one.subject()
                                                 + " did not start again, so Nomad had to replace the whole instance."
                                                 + " Let it start beside what it has left behind, such as a lock or the file with its process id.")));
         if (seen.wasSpared()) {
-            findings.add(
-                    Findings.note("not-hit", "This shows little about " + group + ": none of its instances was hit."));
+            findings.add(FindingType.NOT_HIT.finding(
+                    "This shows little about " + group + ": none of its instances was hit."));
         }
         boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
         findings.addAll(new GroupData(round, seen).findings(checkPassed));
@@ -489,8 +520,7 @@ public final class RoundJudge {
                 ? "An update with a canary does that. If they must not work at the same time, let each take a lock."
                 : "A client that has lost its servers keeps its tasks running. If they must not work at the same time, "
                         + group.howToStopAfterDisconnect();
-        findings.add(Findings.note(
-                "two-at-once",
+        findings.add(FindingType.TWO_AT_ONCE.finding(
                 "%s copies of %s ran at the same time for %s, on %s; its count is %d. %s"
                         .formatted(
                                 copies.clients().size() == 2
@@ -514,8 +544,7 @@ public final class RoundJudge {
                 .filter(time -> !mayBeDown || time.compareTo(limits.acceptableOutage()) > 0)
                 .ifPresent(time -> {
                     suffered.add(group);
-                    findings.add(Findings.failure(
-                            "outage",
+                    findings.add(FindingType.OUTAGE.finding(
                             "service " + service + " had no healthy instance for "
                                     + (time.isZero() ? "a moment" : "at least " + Phrases.seconds(time))
                                     + (mayBeDown ? limits.tooLong() : ""),
@@ -532,9 +561,8 @@ public final class RoundJudge {
                 .filter(allocation -> !ids.contains(allocation.id()))
                 .map(Phrases::name)
                 .toList();
-        if (impact.kind() == Kind.INDIRECT && !gone.isEmpty() && !Findings.anyFailure(job.findings())) {
-            findings.add(Findings.failure(
-                    "replaced",
+        if (impact.kind() == Kind.INDIRECT && !gone.isEmpty() && !Findings.anyFailure(ofSightings)) {
+            findings.add(FindingType.REPLACED.finding(
                     "Nomad replaced " + Phrases.some(gone) + ", although the fault did not affect any task"));
         }
         now.stream()
@@ -543,8 +571,7 @@ public final class RoundJudge {
                 .forEach((name, times) -> {
                     if (times > 1) {
                         findings.add(
-                                Findings.note(
-                                        "duplicate-name",
+                                FindingType.DUPLICATE_NAME.finding(
                                         "Nomad gave " + times + " allocations the name " + name
                                                 + ", and so the same NOMAD_ALLOC_INDEX."
                                                 + " That is a bug of Nomad; it matters if instances tell each other apart by it."));

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -53,8 +54,7 @@ record SlowAnswers(Requests requests, Duration answer) {
                 || group.shutdownDelay().compareTo(answer) > 0) {
             return Optional.empty();
         }
-        return Optional.of(Findings.note(
-                Findings.NOT_SHOWN,
+        return Optional.of(FindingType.NOT_SHOWN.finding(
                 "Not shown for %s: an answer takes %s, and an instance had only %s under way. That is too few to tell whether a stop cuts one off. None can be with shutdown_delay = \"%ds\"."
                         .formatted(
                                 requests.probe(),
@@ -87,8 +87,7 @@ record SlowAnswers(Requests requests, Duration answer) {
                 .filter(request -> request.latency().compareTo(Requests.SLOW.dividedBy(2)) > 0
                         && !request.error().equals(Optional.of("timeout")))
                 .count();
-        return Optional.of(Findings.cause(
-                        "cut-off",
+        return Optional.of(FindingType.CUT_OFF.finding(
                         "%s of service %s broke off while under way. An answer takes %s, and the instance ended before that."
                                 .formatted(
                                         Phrases.count(count, "request"),
@@ -100,12 +99,12 @@ record SlowAnswers(Requests requests, Duration answer) {
     Advice longerDelay(Group group) {
         return new Advice(
                 "shutdown_delay",
-                "Keep tasks running until their slowest answers are sent."
-                        + Phrases.line(group.block().origin()),
+                "Keep tasks running until their slowest answers are sent.",
                 """
                 group "%s" {
                   shutdown_delay = "%ds"
-                }""".formatted(group.name(), safeDelay()));
+                }""".formatted(group.name(), safeDelay()),
+                Findings.location(group.origin()));
     }
 
     private long safeDelay() {

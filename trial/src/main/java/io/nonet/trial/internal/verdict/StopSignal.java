@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.trial.internal.round.Findings;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
@@ -48,8 +48,7 @@ record StopSignal(String client, long nanos, Duration toStop) {
         Group group = seen.group();
         return new TaskEvents(group, seen.before(), seen.seen())
                 .killedAfterTimeout().stream()
-                        .map(task -> Findings.note(
-                                "ignored-stop-signal",
+                        .map(task -> FindingType.IGNORED_STOP_SIGNAL.finding(
                                 "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
                                         .formatted(
                                                 task,
@@ -68,6 +67,6 @@ record StopSignal(String client, long nanos, Duration toStop) {
         boolean hadClients = round.trafficOf(seen.group()).stream()
                 .anyMatch(some -> !some.kept().isEmpty());
         return "The usual cause is a shell that starts the program without exec. Else the program has no handler for the signal, "
-                + (hadClients ? "waits for connections that clients keep open, " : "") + "or needs longer.";
+                + (hadClients ? "waits for connections that callers keep open, " : "") + "or needs longer.";
     }
 }

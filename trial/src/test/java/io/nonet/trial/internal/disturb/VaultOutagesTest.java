@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 /** What newer versions of Nomad do to tasks without Vault. */
 class VaultOutagesTest {
     @Test
-    void theNoteOfASealSaysWhetherNewInstancesWaitedOrWereKilled() {
+    void aSealTellsWhetherNewInstancesWaitedOrWereKilled() {
         List<Allocation> waiting = after("Task Setup", "Building Task Directory");
         List<Allocation> killed = after("Killing", "Vault: failed to derive vault token: Vault is sealed");
 
-        assertThat(SealedVault.consequence(waiting, Set.of())).doesNotContain("reschedule");
-        assertThat(SealedVault.consequence(killed, Set.of())).contains("kills", "reschedule");
-        assertThat(SealedVault.consequence(killed, Set.of("a")))
+        assertThat(SealedVault.wereKilled(waiting, Set.of())).isFalse();
+        assertThat(SealedVault.wereKilled(killed, Set.of())).isTrue();
+        assertThat(SealedVault.wereKilled(killed, Set.of("a")))
                 .as("it was killed before the seal")
-                .doesNotContain("reschedule");
+                .isFalse();
     }
 
     @Test

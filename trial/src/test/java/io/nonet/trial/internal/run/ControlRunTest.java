@@ -9,9 +9,9 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.round.Findings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class ControlRunTest {
 
         assertThat(judged.verdict()).isEqualTo(Verdict.FAILED);
         assertThat(judged.advice()).isEqualTo(FAILURE.advice());
-        assertThat(judged.findings()).extracting(Finding::id).containsExactly("failed-requests", ControlRun.PASSED);
+        assertThat(judged.findings()).extracting(Finding::id).containsExactly("failed-requests", "control-passed");
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class ControlRunTest {
     }
 
     private static JobTried result(String disturbance, Verdict verdict, String reason) {
-        List<Finding> findings = List.of(Findings.failure("failed-requests", reason));
+        List<Finding> findings = List.of(FindingType.FAILED_REQUESTS.finding(reason));
         return new JobTried(
                 disturbance,
                 verdict,

@@ -8,9 +8,9 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
-import io.nonet.trial.internal.round.Findings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -61,8 +61,12 @@ class ResultsTest {
         for (List<Ending> endings : List.of(List.<Ending>of(), List.of(new Ending(Verdict.PASSED, "healthy")))) {
             List<JobTried> results = endings.isEmpty() ? List.of(tried("PASSED")) : List.of();
 
-            TrialResult result =
-                    Results.of(results, endings, List.of("b.nomad was not tried"), List.of(), Substitutes.NONE);
+            TrialResult result = Results.of(
+                    results,
+                    endings,
+                    List.of(FindingType.INCONCLUSIVE.finding("b.nomad was not tried")),
+                    List.of(),
+                    Substitutes.NONE);
 
             assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
             assertThat(result.reason()).contains("b.nomad");
@@ -72,7 +76,7 @@ class ResultsTest {
     private static JobTried tried(String word) {
         boolean unchecked = word.matches("UNCHECKED|SKIPPED");
         List<Finding> findings = unchecked
-                ? List.of(Findings.note(word.equals("SKIPPED") ? Findings.SKIPPED : Finding.NOT_CHECKED, ""))
+                ? List.of((word.equals("SKIPPED") ? FindingType.SKIPPED : FindingType.NOT_CHECKED).finding(""))
                 : List.of();
         return new JobTried(
                 "killed-task",

@@ -9,11 +9,11 @@ import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.DiskRecord;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -185,9 +185,10 @@ class BusyHostTest {
                         List.of(),
                         other
                                 .filter(id -> !List.of("not-back", "unhealthy").contains(id))
-                                .map(id -> Findings.failure(id, id))
+                                .map(id -> FindingType.of(id).orElseThrow().finding(id))
                                 .stream()
                                 .toList(),
+                        List.of(),
                         other.filter("unhealthy"::equals),
                         Duration.ZERO,
                         List.of(),

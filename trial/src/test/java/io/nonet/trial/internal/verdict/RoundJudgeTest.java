@@ -192,6 +192,7 @@ class RoundJudgeTest {
                         Substitutes.NONE,
                         List.of(),
                         List.of(),
+                        List.of(),
                         Optional.empty(),
                         Duration.ZERO,
                         List.of(),

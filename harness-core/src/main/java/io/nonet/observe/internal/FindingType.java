@@ -1,0 +1,565 @@
+package io.nonet.observe.internal;
+
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All that a trial can find. The terminal, the page, JSON, SARIF, the key {@code accept} and {@code docs/findings.md} follow from this
+ * table. A name is released as its id, so it cannot change.
+ */
+public enum FindingType {
+    FAILED_REQUESTS(
+            Gravity.PASSING,
+            Accept.YES,
+            "Requests failed although nothing had crashed, as in a drain or an update. After a crash, it means"
+                    + " that a new instance was listed as healthy and failed its requests for too long.",
+            "If a few fail each time an instance stops, add a `shutdown_delay`. If many fail in a row, set"
+                    + " `max_parallel = 1` in `update` or `migrate`, or start a `canary` first. If they fail when an"
+                    + " instance starts, give the service a `check` that asks what its callers ask. A single"
+                    + " instance cannot answer while it is replaced, so run two, or allow the outage with"
+                    + " `--max-outage`."),
+    OUTAGE(
+            Gravity.PASSING,
+            Accept.YES,
+            "No request got a good answer for more than 5 s, or for more than your `--max-outage`. For a service"
+                    + " that gets no requests, it means that no instance was healthy.",
+            "Run at least two instances, `spread` them over the clients, and replace one at a time. If the job"
+                    + " must have [a single instance](data.md), the note `downtime` tells which timers made up the"
+                    + " outage. Shorten those, and say with `--max-outage` how much you accept."),
+    CHECK_FAILED(
+            Gravity.PASSING,
+            Accept.YES,
+            "The command of your `--check` failed after the disturbance, or during it when it should have passed."
+                    + " The text has its first error. If it only failed briefly during a crash, this is a note.",
+            "Fix what your check has found. If the check itself cannot bear a short outage, let it test"
+                    + " `NONET_PHASE` and judge only `after`."),
+    DEPENDENCY(
+            Gravity.PASSING,
+            Accept.YES,
+            "A service that the group calls was slow or gone. Meanwhile the group did not answer, was restarted or"
+                    + " failed your check, or it did not recover afterwards. An answer with an error counts as an"
+                    + " answer. If the group coped, this is a note that tells how.",
+            "Give its calls a time-out, and let its health check ask only about the instance itself."),
+    NOT_BACK(
+            Gravity.LASTING,
+            Accept.YES,
+            "Requests still failed after the job had had its time to recover. Often a task still uses the address"
+                    + " of an instance that has moved.",
+            "Make the program look up its services again, and reconnect, when a connection fails."),
+    UNHEALTHY(
+            Gravity.LASTING,
+            Accept.YES,
+            "The job did not get all of its instances back in good health within about two minutes. The text says"
+                    + " what was missing.",
+            "Read the output of its tasks in the folder of the run. If Nomad gave up on the instance, allow more"
+                    + " attempts in the blocks `restart` and `reschedule`."),
+    CANNOT_RESTART(
+            Gravity.LASTING,
+            Accept.YES,
+            "A task did not start again after SIGKILL, so Nomad had to replace the whole instance. A killed"
+                    + " program often leaves a lock, a socket or a file with its process id behind.",
+            "Make the program, or its start script, cope with that file."),
+    NOT_REPLACED(
+            Gravity.LASTING,
+            Accept.YES,
+            "A client was away, and the job did not run with its full count on the other clients in time. The text"
+                    + " says what was missing.",
+            "Check that the group's constraints, volumes and static ports allow another client, and that a new"
+                    + " instance can start without the old one."),
+    REPLACED(
+            Gravity.LASTING,
+            Accept.YES,
+            "Nomad replaced an instance although the fault affected no task, as when a leader or a Consul agent"
+                    + " was lost. The job depends on Consul or Nomad more than it needs to.",
+            "Let the program ride out errors of their APIs instead of exiting. If there is a `check_restart`,"
+                    + " raise its `limit`."),
+    STUCK_DRAIN(
+            Gravity.LASTING,
+            Accept.YES,
+            "A drain did not end by itself, so an operator would have to force it with a deadline. Nomad moves the"
+                    + " next instance only when the last replacement is healthy.",
+            "Leave room for one client's instances: lower the `count`, or relax the constraint that rules out the"
+                    + " other clients. If `migrate` has `max_parallel = 0`, set it to 1."),
+    STUCK_UPDATE(
+            Gravity.LASTING,
+            Accept.YES,
+            "Nomad did not finish rolling out a version, because its instances could not be placed or did not get"
+                    + " healthy. The text says which.",
+            "A canary needs room beside the old instances, which a static port or `distinct_hosts` may deny it. If"
+                    + " Nomad gave up on instances that are only slow to start, raise `healthy_deadline`."),
+    LEFT_OVER(
+            Gravity.LASTING,
+            Accept.YES,
+            "An allocation has ended, but one of its processes still runs, or its service is still in Consul.",
+            "A process usually stays because it has detached itself from its task. Run the program in the"
+                    + " foreground, and start it with `exec` in a script. If a service stays, read the logs of that"
+                    + " client's agents in the run's folder."),
+    TEMPLATE_GAVE_UP(
+            Gravity.LASTING,
+            Accept.YES,
+            "Consul or Vault was away for so long that a template used up its retries. Nomad then killed the task,"
+                    + " and no replacement can start until they are back.",
+            "No line of the job file helps. Let the clients retry for ever, with `consul_retry { attempts = 0 }`"
+                    + " or `vault_retry { attempts = 0 }` in the block `client { template { \u2026 } }` of [their"
+                    + " configuration](configuration.md)."),
+    CHANGED_PORT(
+            Gravity.LASTING,
+            Accept.YES,
+            "With [`--from`](releases.md), the new version lacks a static port of the old one. Callers that know"
+                    + " the number lose the service.",
+            "Keep both ports until they have moved."),
+    REMOVED_SERVICE(
+            Gravity.LASTING,
+            Accept.YES,
+            "With `--from`, the new version lacks a service of the old one. Callers that look it up find nothing.",
+            "Register both names until they have moved."),
+    BAD_RELEASE_ACCEPTED(
+            Gravity.LASTING,
+            Accept.YES,
+            "Nomad took a [broken version](releases.md) for a good one, and rolled it out to every instance.",
+            "Give the service a `check`, and use `health_check = \"checks\"` in `update`. If the version died after"
+                    + " a while, raise `min_healthy_time`. Before Nomad 1.11, system jobs have no deployments, so no"
+                    + " line of their file helps."),
+    NOT_REVERTED(
+            Gravity.LASTING,
+            Accept.YES,
+            "A broken version replaced all old instances, and Nomad did not go back. The service is down until an"
+                    + " operator acts.",
+            "Set `auto_revert = true` in `update`, and keep old instances running with a `canary` or a lower"
+                    + " `max_parallel`."),
+    CANNOT_RUN(
+            Gravity.LASTING,
+            Accept.YES,
+            "The job cannot run as it is described. For example, its file is invalid, or a variable has no value.",
+            "`nonet try --dry-run` shows the same within seconds. Give the job what it lacks, or let"
+                    + " [stand-ins](real-jobs.md) make it up."),
+    RENDER_FAILED(
+            Gravity.LASTING,
+            Accept.YES,
+            "The job's `render` command in `nonet.yaml` failed. The text has its output.",
+            "Run the command yourself, with the path of the template in `NONET_FILE`, and check that its program"
+                    + " is installed where Nonet runs."),
+    NOT_STARTED(
+            Gravity.LASTING,
+            Accept.YES,
+            "The job did not become healthy, before anything was disturbed. The text tells why, such as a task's"
+                    + " exit code and last output, or the reason why Nomad could not place it."
+                    + " [Verdicts](verdict.md#a-start-that-cannot-succeed) says how long Nonet waits. It may also be"
+                    + " that a setting, such as `cache` or `from`, does not fit the job.",
+            "Try the job alone with `--against none`. If it starts only with `--stand-ins`, the application lacks"
+                    + " something, such as a key or a secret."),
+    NOT_SURVIVED(
+            Gravity.LASTING,
+            Accept.NO,
+            "The job failed a disturbance, and no other failure describes how.",
+            "Read the text, and the job's report."),
+    WRITES_LOST(
+            Gravity.LOSS,
+            Accept.YES,
+            "A database or a broker acknowledged records that were missing afterwards.",
+            "If all older records are gone, put its data on a volume. If only the last ones are, make the server"
+                    + " save before it acknowledges. If it is a cache, say so with `--cache SERVICE`."),
+    DATA_LEFT_BEHIND(
+            Gravity.LOSS,
+            Accept.YES,
+            "The replacement of an instance started without files that the old one had written. This is only a"
+                    + " note if your own check passed afterwards.",
+            "Keep the data in a host `volume` or on shared storage. An `ephemeral_disk` with `migrate = true` is"
+                    + " enough for drains and updates, but not for a lost client. If the job does not need the"
+                    + " files, say so with `--cache /PATH`."),
+    DATA_NOT_USED(
+            Gravity.LOSS,
+            Accept.YES,
+            "The old files are still there, but the replacement has made new ones beside them. This is only a note"
+                    + " if your own check passed afterwards.",
+            "The usual reason is a folder that is named after the container's host name, which is new each time."
+                    + " Give the task a fixed `hostname`."),
+    DATA_SHRUNK(
+            Gravity.LOSS,
+            Accept.YES,
+            "After a restart, a data file was smaller or gone, and nothing beside it had taken its place. This is"
+                    + " only a note if your own check passed afterwards.",
+            "Make sure that the program does not create its files anew at each start. If it only tidied up, show"
+                    + " that with `--check`."),
+    INCONCLUSIVE(
+            Gravity.DOUBT,
+            Accept.NO,
+            "The job got no verdict because your computer, the cluster or Nonet has failed. The text says how.",
+            "Remove the reason, and try again."),
+    CLUSTER_TROUBLE(
+            Gravity.DOUBT,
+            Accept.NO,
+            "The job failed while your computer was too busy, or while a node failed that Nonet had not disturbed,"
+                    + " and [that can explain the failure](verdict.md#a-busy-host).",
+            "Try again with less running, or with `--parallel 1`."),
+    IMAGE_PULL(
+            Gravity.DOUBT,
+            Accept.NO,
+            "The job failed while a client had to pull an image, so the registry may be to blame.",
+            "Write the image's name into the job file, so that Nonet can [hand it to the clients](images.md)"
+                    + " beforehand."),
+    CONTROL_FAILED(
+            Gravity.DOUBT,
+            Accept.NO,
+            "The job failed on a version of Consul or Nomad that Nonet was never tested with, and a sound job of"
+                    + " Nonet's own did not pass either.",
+            "Run `nonet selftest` with that version, or try the job on the default versions."),
+    UNSUPPORTED(
+            Gravity.DOUBT,
+            Accept.YES,
+            "Your computer lacks something that the job needs, such as an image that it cannot pull.",
+            "The text says what to do. If your CI will never have that, accept this finding with a `text`."),
+    SKIPPED(
+            Gravity.DOUBT,
+            Accept.YES,
+            "You named a disturbance that would affect nothing in this job, or for which the cluster has too few"
+                    + " nodes.",
+            "Remove it from `--against`, or use a larger cluster."),
+    MISSING_SERVICE(
+            Gravity.DOUBT,
+            Accept.YES,
+            "The job looks up a service that none of the tried jobs provides.",
+            "Try it together with the job that does. If it works without that service, show that with a"
+                    + " `--request` or a `--check`."),
+    NOT_SHOWN(
+            Gravity.DOUBT,
+            Accept.YES,
+            "The disturbance ran, but proved nothing about this job. For example, a fault met no call, or the job"
+                    + " refused a value that Nonet had made up.",
+            "The text says why, and names the option that helps if there is one, such as `--hold`."),
+    NOT_CHECKED(
+            Gravity.DOUBT,
+            Accept.YES,
+            "The job came back, but it got no request and no check, so nothing shows that it works.",
+            "Give it a `--request` or a `--check`."),
+    WORK_NOT_CHECKED(
+            Gravity.DOUBT,
+            Accept.NO,
+            "A group without a service, such as a worker, was interrupted. No request can show whether it lost any"
+                    + " work.",
+            "Give a `--check` that looks at its results."),
+    TEMPLATE_RESTART(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A template restarted the tasks because its input changed. Nomad restarts them all at about the same"
+                    + " time, and leaves them listed as healthy.",
+            "Use `change_mode = \"signal\"`, or a `splay` that is much longer than a restart."),
+    STALE_TEMPLATE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A template lists the addresses of a service, and the task went on using the old ones.",
+            "Replace `change_mode = \"noop\"`. With `\"signal\"`, check that the program reloads on that signal."),
+    EARLY_CHECK(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A new instance counted as healthy before it could answer.",
+            "Let the check ask what callers ask, on the same port."),
+    CHECK_RESTART(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad restarted a task because of its `check_restart`.",
+            "Raise `grace` or `limit`, and check only what a restart can fix."),
+    PORT_TAKEN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A task could not listen, because its port was in use.",
+            "Declare the port in `network`, and listen on `NOMAD_PORT_<label>`."),
+    OUT_OF_MEMORY(Gravity.CAUSE, Accept.NO, "The kernel killed a task for lack of memory.", "Raise its `memory`."),
+    VAULT_LOGIN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad killed a task that got no token from Vault. It does not restart such a task.",
+            "Let `reschedule` replace it soon, and without a limit."),
+    TASK_ENDED(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A task ended by itself, or Nomad could not run it.",
+            "Read its last output, and its logs in the run's folder."),
+    NOT_RESTARTED(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad did not restart a task that had ended.",
+            "Allow more `attempts` in `restart`, or use `mode = \"delay\"`."),
+    DATA_STAYS(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The data stayed on one client, and the replacement started on another.",
+            "Tie the group to that client with a constraint, or use shared storage."),
+    WAITS_FOR_DEPENDENCY(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The group stopped answering while a service that it calls was slow or gone.",
+            "Give its calls a shorter time-out than its own callers have. Keep that service out of its health"
+                    + " check."),
+    CUT_OFF(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Slow requests broke off because their instance ended.",
+            "Make `shutdown_delay` longer than the slowest answer, or let the program finish its requests within"
+                    + " `kill_timeout`."),
+    IGNORED_STOP_SIGNAL(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nomad had to kill a task after its `kill_timeout`.",
+            "Start the program with `exec`, or set the `kill_signal` that it handles."),
+    TWO_AT_ONCE(
+            Gravity.NOTE,
+            Accept.NO,
+            "More copies of a group ran than its `count`.",
+            "If they must not work at the same time, let each take a lock."),
+    NO_SPARE_CLIENT(
+            Gravity.NOTE,
+            Accept.NO,
+            "No other client could take an instance while its own was away.",
+            "Keep a spare client in production, or accept the gap."),
+    PINNED(
+            Gravity.NOTE,
+            Accept.NO,
+            "Only one client can run the group, so nothing replaces it while that is away.",
+            "Relax the constraint, unless the group's data lives there."),
+    WAITS_FOR_CLIENT(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nomad did not replace an unreachable instance, as the file asks.",
+            "If it may run elsewhere, remove `replace = false` or `prevent_reschedule_on_lost`."),
+    DUPLICATE_NAME(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nomad gave two allocations the same name and index. That is a bug of Nomad.",
+            "Do not tell instances apart by `NOMAD_ALLOC_INDEX`."),
+    STALE_VALUE(
+            Gravity.NOTE,
+            Accept.NO,
+            "A value changed, and its template has `change_mode = \"noop\"`.",
+            "Make sure that the program reads the file again, or roll the job out."),
+    NO_TOKEN(
+            Gravity.NOTE,
+            Accept.NO,
+            "New instances could not start while Vault was sealed.",
+            "Avoid drains and updates while it is sealed."),
+    FAILED_UPDATE(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nomad gave an update up while Vault was sealed.",
+            "Submit it again once Vault is unsealed."),
+    NO_WRITES(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nonet could not write to such a server, for example because its login failed.",
+            "Remove the reason in the text, or check the data with `--check`."),
+    STOPPED_WITHOUT_DELAY(
+            Gravity.NOTE,
+            Accept.NO,
+            "The version that was stopped has no `shutdown_delay`. The other version's delay does not apply to it.",
+            "Expect failed requests once, in the release that adds the delay."),
+    CANARY_USED(
+            Gravity.NOTE,
+            Accept.NO,
+            "Canaries got users' requests before their promotion.",
+            "If they should not, give them `canary_tags` that your balancer ignores."),
+    NOT_HIT(Gravity.NOTE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
+    PLAN(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "The text names the settings that differ, and tells whether Nomad replaces the instances.",
+            "Check that you meant to change them."),
+    BAD_RELEASE(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "The text tells what Nomad did with a broken version, and when.",
+            "Check that you can live with that time."),
+    DOWNTIME(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "A single instance was down. The text divides the time among the timers that made it up.",
+            "Shorten the longest part, if it is the job's own."),
+    PHASES(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "The text counts the failed requests for each phase of the rollout.",
+            "Start with the phase that has the most."),
+    CHANGED_VALUE(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "Nonet changed a key, a variable or a secret slightly.",
+            "Remember that a server which checks the value, such as a password, has not learnt the new one."),
+    SHORT_TIMERS(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "Nonet shortened the timers of templates, so that the trial need not wait for minutes.",
+            "Expect the same to take longer in production."),
+    CONTROL_PASSED(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "The job failed on an untested version, on which a sound job of Nonet's own survived.",
+            "Trust the failure."),
+    WRITES(
+            Gravity.DETAIL,
+            Accept.NO,
+            "All records that a database or a broker had acknowledged were still there.",
+            "Nothing."),
+    KEPT_CONNECTIONS(
+            Gravity.DETAIL,
+            Accept.NO,
+            "Connections that callers kept open have ended or hung.",
+            "Make sure that your callers reconnect, repeat the request, and have a time-out."),
+    OTHER_FILES(
+            Gravity.DETAIL,
+            Accept.NO,
+            "The replacement lacks files that Nonet takes for logs or caches.",
+            "If they are data, put them on a volume."),
+    PROMOTED(
+            Gravity.DETAIL,
+            Accept.NO,
+            "The file leaves canaries to an operator, so Nonet promoted them.",
+            "Set `auto_promote = true` if nobody does that in production."),
+    CANARY_UNUSED(
+            Gravity.DETAIL,
+            Accept.NO,
+            "Canaries got no request before their promotion.",
+            "Make sure that their check is strict, since nothing else tests them."),
+    UNUSED_ACCEPT(
+            Gravity.WARNING,
+            Accept.NO,
+            "`nonet.yaml` accepts a finding that did not occur.",
+            "If you have fixed it, remove the entry, so that the run fails if it comes back.");
+
+    /** How much a finding weighs, the gravest first. */
+    public enum Gravity {
+        /** A failure in which data is gone. */
+        LOSS,
+        /** A failure that stays until somebody acts. */
+        LASTING,
+        /** A failure that ends by itself. */
+        PASSING,
+        /** Nonet cannot say yes or no. Of several in one result, the first of the table counts. */
+        DOUBT,
+        /** It has led to a failure. */
+        CAUSE,
+        /** It asks for something, whatever the verdict. */
+        NOTE,
+        /** It helps to understand a result that is no yes. */
+        CONTEXT,
+        /** It asks for nothing. */
+        DETAIL,
+        /** It is about {@code nonet.yaml}, and not about a job. */
+        WARNING;
+
+        public boolean isFailure() {
+            return compareTo(PASSING) <= 0;
+        }
+    }
+
+    /** Whether {@code nonet.yaml} can accept it. Only what is about a job, and so is there again in the next run, can be. */
+    private enum Accept {
+        YES,
+        NO
+    }
+
+    private final Gravity gravity;
+    private final Accept accept;
+    private final String meaning;
+    private final String remedy;
+
+    FindingType(Gravity gravity, Accept accept, String meaning, String remedy) {
+        this.gravity = gravity;
+        this.accept = accept;
+        this.meaning = meaning;
+        this.remedy = remedy;
+    }
+
+    /** Empty for an id that only a later release knows. */
+    public static Optional<FindingType> of(String id) {
+        return Stream.of(values()).filter(type -> type.id().equals(id)).findFirst();
+    }
+
+    /** That of one finding. A failure that was not held against the job is only a detail. */
+    public static Gravity gravityOf(Finding finding) {
+        Gravity usual = of(finding.id()).map(FindingType::gravity).orElse(Gravity.NOTE);
+        return switch (finding.kind()) {
+            case Finding.FAILURE -> usual.isFailure() ? usual : Gravity.LASTING;
+            case Finding.CAUSE -> Gravity.CAUSE;
+            default -> usual.isFailure() ? Gravity.DETAIL : usual;
+        };
+    }
+
+    public static List<String> acceptableIds() {
+        return Stream.of(values())
+                .filter(FindingType::canBeAccepted)
+                .map(FindingType::id)
+                .toList();
+    }
+
+    /** Such as {@code failed-requests}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Gravity gravity() {
+        return gravity;
+    }
+
+    public boolean canBeAccepted() {
+        return accept == Accept.YES;
+    }
+
+    /** What Nonet saw, in Markdown whose links start in {@code docs}. */
+    public String meaning() {
+        return meaning;
+    }
+
+    /** What to do, in the same form. */
+    public String remedy() {
+        return remedy;
+    }
+
+    /** Such Markdown without its marks. */
+    public static String plain(String markdown) {
+        return markdown.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").replace("`", "");
+    }
+
+    /** Where the manual explains it. */
+    public String page() {
+        return "docs/findings.md#" + id();
+    }
+
+    /** The open question that a repository's result has for it, which uses fewer ids; empty if it is none. */
+    public Optional<FindingType> question() {
+        return switch (this) {
+            case CLUSTER_TROUBLE, IMAGE_PULL, CONTROL_FAILED -> Optional.of(INCONCLUSIVE);
+            case NOT_HIT -> Optional.of(NOT_SHOWN);
+            case WORK_NOT_CHECKED -> Optional.of(NOT_CHECKED);
+            default -> gravity == Gravity.DOUBT ? Optional.of(this) : Optional.empty();
+        };
+    }
+
+    public Finding finding(String text) {
+        return new Finding(id(), kind(), text, Optional.empty());
+    }
+
+    public Finding finding(String text, Duration duration) {
+        return new Finding(id(), kind(), text, Optional.of(duration));
+    }
+
+    /** A failure that does not count against the job this time. */
+    public Finding excused(String text, Optional<Duration> duration) {
+        return new Finding(id(), Finding.NOTE, text, duration);
+    }
+
+    private String kind() {
+        return gravity.isFailure() ? Finding.FAILURE : gravity == Gravity.CAUSE ? Finding.CAUSE : Finding.NOTE;
+    }
+
+    public boolean matches(Finding finding) {
+        return finding.id().equals(id());
+    }
+
+    public boolean isIn(JobTried result) {
+        return result.findings().stream().anyMatch(this::matches);
+    }
+}

@@ -1,0 +1,130 @@
+package io.nonet.trial.internal.round;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.scenarios.trial.Balancer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What only a disturbance itself can see of a job, since it needs the moment. The judge says what it means. Saved rounds have the names
+ * of these types and of their parts, so those cannot change.
+ */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
+public sealed interface Sighting {
+    /** The disturbance has not reached the job, or a part of it. */
+    record Missed(String why) implements Sighting {}
+
+    /**
+     * A group has done without instances while clients were away.
+     *
+     * @param placed how many it had elsewhere
+     * @param noRoom why Nomad could not place more; empty if the group asks not to be replaced
+     */
+    record Unmoved(String group, long placed, String away, Optional<String> noRoom) implements Sighting {}
+
+    /** The job still lacked instances when the wait for their replacements ended. */
+    record StillLacking(String away, Duration waited, String lack) implements Sighting {}
+
+    /**
+     * A group was still on a client when the wait for its drain ended.
+     *
+     * @param noRoom why Nomad could not place a replacement; empty if it could
+     * @param lack what the job lacked then; empty if nothing
+     */
+    record StillThere(String group, String client, Duration waited, Optional<String> noRoom, Optional<String> lack)
+            implements Sighting {}
+
+    /**
+     * Nomad has not rolled a version out.
+     *
+     * @param wasGivenUpWhileSealed whether it has ended the deployment, whose first instances had met a sealed Vault
+     */
+    record UnfinishedUpdate(String why, boolean wasGivenUpWhileSealed) implements Sighting {}
+
+    /** What a new version changes, and what Nomad has planned for that. */
+    record Planned(String words) implements Sighting {}
+
+    /** Nonet has promoted canaries that waited for an operator. */
+    record PromotedByHand() implements Sighting {}
+
+    /** @param requests those that the canaries of a group got before any promotion */
+    record CanaryRequests(String group, int canaries, long requests, Optional<Balancer> through) implements Sighting {}
+
+    /**
+     * The version that a release or a rollback has replaced.
+     *
+     * @param service the only one that the user asks about; empty for all
+     */
+    record Replaced(List<Group> groups, Optional<String> service) implements Sighting {}
+
+    /** Nonet has shortened timers of the clients. */
+    record Shortened(String words) implements Sighting {}
+
+    /**
+     * The job's templates at the end of a long outage.
+     *
+     * @param system {@code Consul} or {@code Vault}
+     * @param killed the tasks of those that have used up their retries
+     * @param hasRetriesLeft whether another may still do so
+     */
+    record Retries(String system, List<String> killed, boolean hasRetriesLeft) implements Sighting {}
+
+    /** When Consul was down, on the timeline. */
+    record WithoutConsul(long from, long to) implements Sighting {}
+
+    /** @param what a key, a variable or a secret that the job reads */
+    record Changed(String what) implements Sighting {}
+
+    /** A template has rendered a changed value, and tells its task nothing. */
+    record RenderedSilently(Origin template, String destination, String task) implements Sighting {}
+
+    /**
+     * The job's new instances while Vault was sealed.
+     *
+     * @param wereKilled whether Nomad has killed them for their failed logins
+     */
+    record Sealed(boolean neededToken, boolean wereKilled) implements Sighting {}
+
+    /** The calls of a group to a service were not broken, or the fault has met none. */
+    record MissedCalls(String group, String service, String why) implements Sighting {}
+
+    /**
+     * The calls of a group to a service were broken.
+     *
+     * @param state of the service, such as {@code cut off}
+     * @param delay of each answer; empty if none came
+     * @param callers first the group whose calls were hit, and then those that depend on it
+     * @param checkError the first of the user's check meanwhile
+     * @param isBack whether the jobs worked again afterwards
+     */
+    record BrokenCalls(
+            String service,
+            String state,
+            Optional<Duration> delay,
+            List<Conduct> callers,
+            Optional<String> checkError,
+            boolean isBack)
+            implements Sighting {}
+
+    /**
+     * What a group did while calls were broken.
+     *
+     * @param requests those that needed an answer
+     * @param failed of these, also those whose answer was an error
+     * @param usual the median of its answers before
+     * @param wasUnlisted whether a request has found no healthy instance
+     */
+    record Conduct(
+            String job,
+            String group,
+            int requests,
+            long unanswered,
+            long failed,
+            Duration median,
+            Duration usual,
+            Duration longest,
+            boolean wasUnlisted,
+            boolean wasRestarted) {}
+}
