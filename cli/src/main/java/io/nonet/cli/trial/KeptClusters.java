@@ -2,7 +2,6 @@ package io.nonet.cli.trial;
 
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.ReusableCluster;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -32,8 +31,7 @@ final class KeptClusters {
             return needs.hostVolumes().isEmpty()
                     && needs.sharing().isEmpty()
                     && needs.registry().equals(JobNeeds.NONE.registry())
-                    && (needs.standIns()
-                            || JobModel.of(job.spec()).groups().stream().noneMatch(KeptClusters::mayWriteOnItsNode));
+                    && (needs.standIns() || job.model().groups().stream().noneMatch(KeptClusters::mayWriteOnItsNode));
         });
     }
 

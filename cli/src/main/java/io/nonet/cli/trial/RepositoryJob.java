@@ -7,7 +7,6 @@ import io.nonet.cli.command.Terminal;
 import io.nonet.cli.repository.JobEntry;
 import io.nonet.cli.repository.Render;
 import io.nonet.cluster.Machine;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Story;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.VisibleText;
@@ -177,7 +176,7 @@ final class RepositoryJob {
             steps.read(trial, base, machine, true);
             if (!trial.onlyStarts()
                     && trial.read.orElseThrow().stream()
-                            .allMatch(job -> JobModel.of(job.spec()).isBatch())) {
+                            .allMatch(job -> job.model().isBatch())) {
                 trial = onlyRunning(trial);
             }
             steps.requireNodes(base, trial.selection);

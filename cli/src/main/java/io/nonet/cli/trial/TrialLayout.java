@@ -46,13 +46,14 @@ record TrialLayout(
      */
     static TrialLayout sideBySide(
             CliContext context, TrialOptions trial, Topology topology, Optional<Integer> wanted, boolean mayShrink) {
-        List<JobSpec> jobs =
-                trial.read.orElseThrow().stream().map(AdaptedJob::spec).toList();
+        List<JobModel> jobs =
+                trial.read.orElseThrow().stream().map(AdaptedJob::model).toList();
         Shares shares = new Shares(trial.selection, topology, jobs, trial.check.isEmpty());
         trial.together = shares.together();
         int clusters = wanted.orElseGet(() -> shares.among(2).size() == 1 ? 1 : borne(context, trial, shares, jobs));
         List<JobSpec> ofAllVersions = Stream.concat(
-                        jobs.stream(), trial.oldRead.orElse(List.of()).stream().map(AdaptedJob::spec))
+                        trial.read.orElseThrow().stream(), trial.oldRead.orElse(List.of()).stream())
+                .map(AdaptedJob::spec)
                 .toList();
         List<List<Disturbance>> divided = shares.among(clusters);
         return new TrialLayout(
@@ -66,12 +67,12 @@ record TrialLayout(
                 Optional.empty());
     }
 
-    private static int borne(CliContext context, TrialOptions trial, Shares shares, List<JobSpec> jobs) {
+    private static int borne(CliContext context, TrialOptions trial, Shares shares, List<JobModel> jobs) {
         Timeline pulls = Timeline.start(context.clock());
         pulls.addListener(
                 new StepPrinter(line -> context.terminal().say(JobCluster.withoutSecrets(trial.files, line)), true));
-        boolean hasImages = TaskImages.pull(
-                jobs.stream().map(JobModel::of).filter(job -> !job.isBatch()).toList(), pulls);
+        boolean hasImages =
+                TaskImages.pull(jobs.stream().filter(job -> !job.isBatch()).toList(), pulls);
         // Otherwise each client may have to pull for itself.
         return hasImages ? shares.clustersFor(EngineCapacity.read()) : 1;
     }

@@ -10,7 +10,6 @@ import io.nonet.cli.test.TestInterrupt;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.jobs.internal.image.TaskImages;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -19,6 +18,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
@@ -109,7 +109,7 @@ final class TrialRunner {
         if (layout.running().isEmpty()) {
             TaskImages.unpackAhead(Stream.of(trial.oldRead, trial.read)
                     .flatMap(read -> read.orElse(List.of()).stream())
-                    .map(job -> JobModel.of(job.spec()))
+                    .map(AdaptedJob::model)
                     .filter(job -> trial.onlyStarts() || !job.isBatch())
                     .toList());
         }

@@ -3,15 +3,15 @@ package io.nonet.cli.use;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
-import io.nonet.client.nomad.NodeStub;
+import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.client.nomad.Services;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.traffic.Target;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,15 +72,12 @@ final class ServiceLookup {
         static final Instances NONE = new Instances(List.of(), 0, List.of());
     }
 
-    private record Registered(String allocation, String node, String address, int port, boolean isHealthy) {}
-
     private final FollowedCluster cluster;
 
     /** The server that has answered last. */
     private final Map<Agent, NodeSpec> answering = new EnumMap<>(Agent.class);
 
-    /** By allocation. They count on while its client does not answer. */
-    private final Map<String, Boolean> checkResults = new ConcurrentHashMap<>();
+    private final Map<Service, NomadService> inNomad = new HashMap<>();
 
     /** By allocation. */
     private final Map<String, Map<Integer, Integer>> publishedPorts = new ConcurrentHashMap<>();
@@ -122,61 +120,40 @@ final class ServiceLookup {
      * @param mayBeStale whether a server without a leader may answer
      */
     Optional<Instances> instances(Service service, boolean mayBeStale) {
-        return ask(service.provider(), server -> service.namespace()
-                        .map(namespace -> nomad(server, namespace))
-                        .map(nomad -> inNomad(mayBeStale ? nomad.stale() : nomad, service.name()))
-                        .orElseGet(() -> inConsul(
-                                mayBeStale ? consul(server).with(Consistency.STALE) : consul(server), service.name())))
+        return ask(service.provider(), server -> {
+                    if (service.namespace().isEmpty()) {
+                        return inConsul(mayBeStale ? consul(server).with(Consistency.STALE) : consul(server), service);
+                    }
+                    NomadClient nomad = nomad(server, service.namespace().get());
+                    return inNomad(mayBeStale ? nomad.stale() : nomad, service);
+                })
                 .map(this::sorted);
     }
 
-    private static List<Registered> inConsul(ConsulClient consul, String name) {
-        return consul.health().service(name).stream()
-                .map(one -> new Registered(
-                        ServiceBlock.allocationId(one.service().id()).orElse(""),
-                        one.node().name(),
-                        one.effectiveAddress(),
-                        one.service().port(),
-                        one.isPassing()))
-                .toList();
+    /** Each instance, and whether it is healthy. */
+    private static Map<Instance, Boolean> inConsul(ConsulClient consul, Service service) {
+        return consul.health().service(service.name()).stream()
+                .collect(Collectors.toMap(Instance::of, ServiceInstance::isPassing));
     }
 
-    private List<Registered> inNomad(NomadClient nomad, String name) {
-        List<Services.Instance> listed = nomad.services().instances(name);
-        Map<String, String> nodes =
-                nomad.nodes().list().stream().collect(Collectors.toMap(NodeStub::id, NodeStub::name));
-        return Parallel.map(
-                listed,
-                one -> new Registered(
-                        one.allocId(),
-                        nodes.getOrDefault(one.nodeId(), one.nodeId()),
-                        one.address(),
-                        one.port(),
-                        passes(nomad, one.allocId(), name)));
+    private Map<Instance, Boolean> inNomad(NomadClient nomad, Service service) {
+        NomadService known = inNomad.computeIfAbsent(service, any -> new NomadService(service.name(), one -> false));
+        List<Instance> listed = known.list(nomad);
+        Parallel.forEach(listed, one -> known.readChecks(nomad, one));
+        return listed.stream().collect(Collectors.toMap(one -> one, known::passes));
     }
 
-    /** Nomad lists an instance whatever its checks say, and only its client knows those. */
-    private boolean passes(NomadClient nomad, String allocation, String service) {
-        try {
-            checkResults.put(
-                    allocation,
-                    nomad.withCallTimeout(TIMEOUT.dividedBy(2)).allocations().checks(allocation).stream()
-                            .filter(result -> result.service().equals(service))
-                            .allMatch(result -> result.status().equals("success")));
-        } catch (ClientException e) {
-            // Tasks go on without their agent.
-        }
-        return checkResults.getOrDefault(allocation, true);
-    }
-
-    private Instances sorted(List<Registered> all) {
-        Set<String> allocations = all.stream().map(Registered::allocation).collect(Collectors.toSet());
-        checkResults.keySet().retainAll(allocations);
-        publishedPorts.keySet().retainAll(allocations);
+    private Instances sorted(Map<Instance, Boolean> all) {
+        publishedPorts
+                .keySet()
+                .retainAll(all.keySet().stream().map(Instance::allocation).toList());
         List<Target> healthy = new ArrayList<>();
         List<String> unreachable = new ArrayList<>();
-        all.stream().filter(Registered::isHealthy).forEach(one -> onItsNode(one)
-                .ifPresentOrElse(healthy::add, () -> unreachable.add(one.address() + ":" + one.port())));
+        all.forEach((one, isHealthy) -> {
+            if (isHealthy) {
+                onItsNode(one).ifPresentOrElse(healthy::add, () -> unreachable.add(one.address() + ":" + one.port()));
+            }
+        });
         healthy.sort(Comparator.comparing(Target::toString));
         unreachable.sort(Comparator.naturalOrder());
         return new Instances(healthy, all.size() - healthy.size() - unreachable.size(), unreachable);
@@ -186,7 +163,7 @@ final class ServiceLookup {
      * A job may register any address, such as that of a real server, and Nonet sends nothing there. The address of a bridge or a container
      * is known only on its node, so the port that the node publishes for it takes its place.
      */
-    private Optional<Target> onItsNode(Registered instance) {
+    private Optional<Target> onItsNode(Instance instance) {
         List<Machine> machines = cluster.now().machines();
         if (machines.stream().anyMatch(machine -> machine.address().equals(instance.address()))) {
             return Optional.of(new Target(instance.node(), instance.address(), instance.port()))

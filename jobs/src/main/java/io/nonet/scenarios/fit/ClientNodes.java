@@ -1,6 +1,5 @@
 package io.nonet.scenarios.fit;
 
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
@@ -89,7 +88,7 @@ final class ClientNodes {
     Topology topology(List<AdaptedJob> jobs) {
         return withHomes(VolumeHomes.choose(
                 withHomes(Map.of()),
-                jobs.stream().map(job -> JobModel.of(job.spec())).toList(),
+                jobs.stream().map(AdaptedJob::model).toList(),
                 name -> jobs.stream()
                         .noneMatch(job -> job.file().needs().sharing().containsKey(name)),
                 (client, name) -> client.client().hostVolumes().stream()

@@ -1,6 +1,5 @@
 package io.nonet.scenarios.fit;
 
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -136,8 +135,7 @@ public final class ClusterFit {
     /** System jobs come last, so that they are on the clients of the others, too. */
     private List<Demand> demands(List<AdaptedJob> jobs) {
         return jobs.stream()
-                .flatMap(
-                        job -> JobModel.of(job.spec()).groups().stream().map(group -> new Demand(job, group, machines)))
+                .flatMap(job -> job.model().groups().stream().map(group -> new Demand(job, group, machines)))
                 .filter(demand -> demand.count() > 0)
                 .sorted(Comparator.comparing(Demand::isEverywhere))
                 .toList();
@@ -203,7 +201,7 @@ public final class ClusterFit {
                 .findFirst()
                 .orElse(topology.region());
         boolean callsApi = jobs.stream()
-                .flatMap(job -> JobModel.of(job.spec()).tasks().stream())
+                .flatMap(job -> job.model().tasks().stream())
                 .flatMap(task -> task.texts().get().stream())
                 .anyMatch(PLAIN_API.asPredicate());
         return topology.toBuilder()
@@ -214,7 +212,7 @@ public final class ClusterFit {
 
     /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
     private static String region(AdaptedJob job) {
-        return JobModel.of(job.spec()).region().replaceFirst("^global$", "");
+        return job.model().region().replaceFirst("^global$", "");
     }
 
     private static List<String> obstacles(Topology topology, List<AdaptedJob> jobs) {

@@ -41,7 +41,7 @@ final class Demand {
         this.machines = machines;
         this.job = job;
         this.group = group;
-        this.ofJob = JobModel.of(job.spec());
+        this.ofJob = job.model();
         this.claim = new GroupClaim(ofJob, group);
         this.constraints = new ArrayList<>(Constraint.onClients(group));
         group.hostVolumes().stream()

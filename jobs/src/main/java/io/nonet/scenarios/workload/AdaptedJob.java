@@ -25,10 +25,15 @@ import java.util.stream.Stream;
  *
  * @param file its needs include what was made up
  * @param unset the variables that have no value, unless the job has stand-ins. It cannot run then; placeholders only let it be read
+ * @param model what Nonet has read from the job; its type is not part of the API
  */
-public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
+public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model) {
     public AdaptedJob {
         unset = List.copyOf(unset);
+    }
+
+    public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
+        this(file, spec, substitutes, unset, JobModel.of(spec, file.name(), file.hcl()));
     }
 
     /**
@@ -40,7 +45,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
         AdaptedJob read = parse(file, parser).runnable().withoutCsi();
         AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read;
-        return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset);
+        return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model);
     }
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
@@ -86,7 +91,6 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
 
     /** {@code nomad job inspect} also prints a job that was stopped. No cluster has a region whose name is no DNS label. Nomad forces no launch of a schedule that is off, or waits for a dispatch. */
     private AdaptedJob runnable() {
-        JobModel model = JobModel.of(spec);
         String region = model.region();
         boolean keepsRegion = region.matches("([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?");
         JobEditor editor = new JobEditor(spec);
@@ -114,7 +118,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         JobEditor editor = new JobEditor(spec);
         JobNeeds needs = file.needs();
         List<String> madeUp = new ArrayList<>();
-        for (GroupBlock group : JobModel.of(spec).groups()) {
+        for (GroupBlock group : model.groups()) {
             for (GroupBlock.Volume volume : group.volumes()) {
                 if (volume.isCsi()) {
                     madeUp.add("a folder that all clients share, in place of the CSI volume " + volume.source());
@@ -143,7 +147,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 unset.stream().map(name -> "the variable " + name).toList());
         madeUp.addAll(missingData());
         madeUp.addAll(standIns.changes);
-        TemplateData data = JobModel.of(standIns.spec).templateData();
+        TemplateData data = job.model.templateData();
         JobNeeds given = file.needs();
         // Templates may parse these values, and this is JSON and YAML.
         missingPrefixes(data).forEach(prefix -> data.keys.put(data.prefixes.get(prefix), "{}"));
@@ -167,15 +171,15 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     private JobSpec withOptionalDispatch(JobSpec changed) {
-        JobModel model = JobModel.of(changed);
+        JobModel now = JobModel.of(changed);
         JobEditor editor = new JobEditor(changed);
-        model.parameters().ifPresent(parameters -> {
+        now.parameters().ifPresent(parameters -> {
             ObjectNode block = editor.at(parameters.origin());
             Stream.concat(parameters.requiredMeta().stream(), parameters.optionalMeta().stream())
                     .forEach(block.putNull("MetaRequired").putArray("MetaOptional")::add);
             missingMeta()
                     .forEach(name ->
-                            editor.at(model.origin()).withObjectProperty("Meta").put(name, TemplateData.PLACEHOLDER));
+                            editor.at(now.origin()).withObjectProperty("Meta").put(name, TemplateData.PLACEHOLDER));
             if (lacksPayload()) {
                 block.put("Payload", "optional");
             }
@@ -189,7 +193,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
 
     /** The keys and variables that its templates wait for, and what a dispatch requires, unless they were given. */
     public List<String> missingData() {
-        TemplateData data = JobModel.of(spec).templateData();
+        TemplateData data = model.templateData();
         JobNeeds needs = file.needs();
         return Stream.of(
                         data.keys.keySet().stream()
@@ -206,12 +210,11 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     public boolean usesVault() {
-        return JobModel.of(spec).usesVault() || !file.needs().vault().equals(VaultNeeds.NONE);
+        return model.usesVault() || !file.needs().vault().equals(VaultNeeds.NONE);
     }
 
     public boolean usesConnect() {
-        return JobModel.of(spec).allServices().stream()
-                        .anyMatch(service -> !service.isInNomad() && service.usesConnect())
+        return model.allServices().stream().anyMatch(service -> !service.isInNomad() && service.usesConnect())
                 || !file.needs().mesh().equals(MeshNeeds.NONE);
     }
 
@@ -231,16 +234,13 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     private Stream<String> missingMeta() {
-        return JobModel.of(spec).parameters().stream()
+        return model.parameters().stream()
                 .flatMap(parameters -> parameters.requiredMeta().stream())
                 .filter(name -> !file.needs().dispatch().meta().containsKey(name));
     }
 
     private boolean lacksPayload() {
-        return JobModel.of(spec)
-                        .parameters()
-                        .filter(JobModel.Parameters::requiresPayload)
-                        .isPresent()
+        return model.parameters().filter(JobModel.Parameters::requiresPayload).isPresent()
                 && file.needs().dispatch().payload().isEmpty();
     }
 
@@ -253,7 +253,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     public List<String> obstacles(Topology topology) {
         List<String> found = new ArrayList<>(Obstacles.of(this, topology));
         try {
-            var unused = PlannedJob.fitToVersion(topology, file, spec, warning -> {});
+            var unused = PlannedJob.fitToVersion(topology, this, warning -> {});
         } catch (JobFileException e) {
             found.add(Story.reason(e));
         }
@@ -286,7 +286,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     private Optional<String> errors(Machine machine, Topology topology) {
         JobSpec fitted;
         try {
-            fitted = PlannedJob.fitToVersion(topology, file, spec, warning -> {});
+            fitted = PlannedJob.fitToVersion(topology, this, warning -> {});
         } catch (JobFileException e) {
             return Optional.empty();
         }

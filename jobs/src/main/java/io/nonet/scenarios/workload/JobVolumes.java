@@ -6,7 +6,6 @@ import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.model.GroupBlock;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Mounts;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobNeeds.Sharing;
@@ -59,7 +58,7 @@ final class JobVolumes {
     private JobVolumes(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
         this.cluster = cluster;
         this.needs = job.file().needs();
-        this.groups = JobModel.of(job.spec()).groups();
+        this.groups = job.model().groups();
         this.clients = cluster.topology().nomadClients();
         this.names = VolumeLayout.namesOf(job);
         this.layout = new VolumeLayout(cluster.topology(), job, together, names.isEmpty() ? Map.of() : offered());

@@ -24,7 +24,7 @@ final class Obstacles {
     private Obstacles() {}
 
     static List<String> of(AdaptedJob job, Topology topology) {
-        JobModel model = JobModel.of(job.spec(), job.file().name(), job.file().hcl());
+        JobModel model = job.model();
         List<String> found = new ArrayList<>();
         if (!job.unset().isEmpty()) {
             found.add(ofUnset(job.unset()));

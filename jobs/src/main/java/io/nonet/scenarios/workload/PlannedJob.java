@@ -37,8 +37,9 @@ import java.util.stream.Stream;
  *
  * @param counts the number of new allocations by group
  * @param substitutes what runs in place of things that its file names
+ * @param model what Nonet has read from the job; its type is not part of the API
  */
-public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes) {
+public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes, JobModel model) {
     /** Even a task that sleeps takes half a percent of a core, for the Nomad processes beside it; the cluster needs the rest. */
     private static final int MAX_PER_PROCESSOR = 150;
 
@@ -48,6 +49,10 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     public PlannedJob {
         requireNonNull(spec, "spec");
         counts = Map.copyOf(counts);
+    }
+
+    public PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes substitutes) {
+        this(spec, counts, substitutes, JobModel.of(spec));
     }
 
     /** A job that runs as its file says. */
@@ -139,14 +144,14 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (!obstacles.isEmpty()) {
             throw job.refusal(obstacles);
         }
-        requireDrivers(cluster, file, job.spec());
-        JobSpec spec = ClientProperties.redirect(fitToVersion(topology, file, job.spec(), story::warn), topology);
+        requireDrivers(cluster, file, job.model());
+        JobSpec spec = ClientProperties.redirect(fitToVersion(topology, job, story::warn), topology);
         Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec));
         JobVolumes volumes = JobVolumes.provide(cluster, job, together);
         file.needs().setUp(cluster, spec.namespace());
         PlannedJob planned;
         try {
-            planned = new PlannedJob(spec, planAllocations(cluster, file, spec, volumes));
+            planned = new PlannedJob(spec, planAllocations(cluster, job, spec, volumes));
         } catch (JobFileException e) {
             throw job.withWhatWasMadeUp(e);
         }
@@ -159,7 +164,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (!substitutes.madeUp().isEmpty()) {
             story.step("made up: " + String.join("; ", substitutes.madeUp()), () -> {});
         }
-        return new PlannedJob(JobImages.provide(cluster, file, spec), planned.counts(), substitutes);
+        JobSpec provided = JobImages.provide(cluster, file, spec);
+        return new PlannedJob(provided, planned.counts(), substitutes, JobModel.of(provided, file.name(), file.hcl()));
     }
 
     /**
@@ -167,9 +173,11 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      *
      * @throws JobFileException if that version would never start it
      */
-    static JobSpec fitToVersion(Topology topology, JobFile file, JobSpec spec, Consumer<String> warnings) {
+    static JobSpec fitToVersion(Topology topology, AdaptedJob adapted, Consumer<String> warnings) {
+        JobFile file = adapted.file();
+        JobSpec spec = adapted.spec();
         NeededVersion needed = new NeededVersion(file.name(), topology);
-        JobModel job = JobModel.of(spec, file.name(), file.hcl());
+        JobModel job = adapted.model();
         needed.requireFor(job);
         requireOwnNamespaces(topology, file, job);
         if (file.isJobInJson()) {
@@ -210,9 +218,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     /** Checks that a client has the driver of each task. Nomad itself reports a task without a driver. */
-    private static void requireDrivers(Cluster cluster, JobFile file, JobSpec spec) {
+    private static void requireDrivers(Cluster cluster, JobFile file, JobModel job) {
         List<NodeStub> clients = cluster.nomad().nodes().list();
-        for (TaskBlock task : JobModel.of(spec).tasks()) {
+        for (TaskBlock task : job.tasks()) {
             String driver = task.driver();
             if (!driver.isEmpty() && clients.stream().noneMatch(client -> client.hasHealthyDriver(driver))) {
                 Set<String> known = clients.stream()
@@ -230,7 +238,8 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException if Nomad cannot place all allocations
      */
     private static Map<String, Integer> planAllocations(
-            Cluster cluster, JobFile file, JobSpec spec, JobVolumes volumes) {
+            Cluster cluster, AdaptedJob job, JobSpec spec, JobVolumes volumes) {
+        JobFile file = job.file();
         JobPlan plan;
         try {
             plan = file.plan(cluster.nomad(), spec);
@@ -239,9 +248,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         }
         Story story = new Story(cluster.timeline());
         eachWarning(plan.warnings()).forEach(warning -> story.warn(file.name() + ": Nomad warns: " + warning));
-        if (JobModel.of(spec).isParent()) {
+        if (job.model().isParent()) {
             // Nomad places only the jobs that it launches from this one, so plan it as one of them.
-            plan = file.plan(cluster.nomad(), spec.with(job -> job.remove(List.of("Periodic", "ParameterizedJob"))));
+            plan = file.plan(cluster.nomad(), spec.with(json -> json.remove(List.of("Periodic", "ParameterizedJob"))));
         }
         if (!plan.isPlaceable() && volumes.widen()) {
             plan = file.plan(cluster.nomad(), spec);
@@ -254,7 +263,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                             .collect(Collectors.joining()));
         }
         Map<String, Integer> counts = new HashMap<>();
-        for (GroupBlock group : JobModel.of(spec).groups()) {
+        for (GroupBlock group : job.model().groups()) {
             String name = group.name();
             counts.put(name, (int) plan.updates(name).place());
         }
@@ -314,7 +323,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** The same for each service that has such a check. */
     public List<ServicePage> pages() {
         Map<String, ServicePage> byName = new LinkedHashMap<>();
-        for (ServiceBlock service : JobModel.of(spec).servicesInConsul()) {
+        for (ServiceBlock service : model.servicesInConsul()) {
             service.requestPath()
                     .map(path -> page(service.name(), path))
                     .filter(page -> page.instances() > 0)
@@ -331,7 +340,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException if the job has no service that fits
      */
     public List<ServicePage> pages(Optional<String> service, Optional<String> path) {
-        List<String> names = JobModel.of(spec).servicesInConsul().stream()
+        List<String> names = model.servicesInConsul().stream()
                 .filter(one -> !one.hasVariableInName() && instances(one.name()) > 0)
                 .map(ServiceBlock::name)
                 .distinct()
@@ -357,7 +366,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     public JobSpec groupsOf(String service) {
         Set<String> groups = registrations(service).map(ServiceBlock::group).collect(Collectors.toSet());
         JobEditor editor = new JobEditor(spec);
-        editor.remove(JobModel.of(spec).groups().stream()
+        editor.remove(model.groups().stream()
                 .filter(group -> !groups.contains(group.name()))
                 .map(GroupBlock::origin)
                 .toList());
@@ -366,12 +375,12 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
 
     /** A warning for each service that gets no requests if clients request these pages. Its outages may go unnoticed. */
     public List<String> warnings(List<ServicePage> asked) {
-        Stream<String> inConsul = JobModel.of(spec).servicesInConsul().stream()
+        Stream<String> inConsul = model.servicesInConsul().stream()
                 .filter(service -> instances(service.name()) > 0)
                 .filter(service ->
                         asked.stream().noneMatch(page -> page.service().equals(service.name())))
                 .map(service -> untested(service.name()) + whyNotAsked(service));
-        Stream<String> inNomad = JobModel.of(spec).servicesInNomad().stream()
+        Stream<String> inNomad = model.servicesInNomad().stream()
                 .filter(service -> instances(service.name()) > 0)
                 .map(service -> untested(service.name()) + "clients find services only in Consul.");
         return Stream.concat(inConsul, inNomad).distinct().toList();
@@ -427,7 +436,6 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     private Stream<ServiceBlock> registrations() {
-        return Stream.concat(
-                JobModel.of(spec).servicesInConsul().stream(), JobModel.of(spec).servicesInNomad().stream());
+        return Stream.concat(model.servicesInConsul().stream(), model.servicesInNomad().stream());
     }
 }

@@ -37,11 +37,16 @@ import java.util.stream.Stream;
  * <p>Methods ask Nomad and Consul for the current state, and throw {@link io.nonet.client.ClientException} if these do not answer.
  *
  * @param spec the version that was submitted last
+ * @param model what Nonet has read from that version; its type is not part of the API
  */
-public record RunningJob(Cluster cluster, JobSpec spec) {
+public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     public RunningJob {
         requireNonNull(cluster, "cluster");
         requireNonNull(spec, "spec");
+    }
+
+    public RunningJob(Cluster cluster, JobSpec spec) {
+        this(cluster, spec, JobModel.of(spec));
     }
 
     /**
@@ -75,11 +80,11 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
      * @throws JobFileException if Nomad refuses the dispatch, or the payload cannot be read
      */
     public RunningJob work(JobNeeds.Dispatch with) {
-        if (JobModel.of(spec).periodic().isPresent()) {
+        if (model.periodic().isPresent()) {
             String evaluation = nomad().jobs().launchPeriodic(id());
             return child(nomad().evaluations().read(evaluation).orElseThrow().jobId());
         }
-        if (JobModel.of(spec).parameters().isEmpty()) {
+        if (model.parameters().isEmpty()) {
             return this;
         }
         try {
@@ -148,8 +153,8 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
 
     /** The health of all allocations that Nomad still knows. Asks Consul first. */
     public List<AllocationHealth> health() {
-        List<ServiceBlock> inConsul = JobModel.of(spec).servicesInConsul();
-        List<ServiceBlock> inNomad = JobModel.of(spec).servicesInNomad();
+        List<ServiceBlock> inConsul = model.servicesInConsul();
+        List<ServiceBlock> inNomad = model.servicesInNomad();
         List<ServiceInstance> instances = inConsul.stream()
                 .flatMap(service -> namesInConsul(service).stream()
                         .flatMap(name -> service.has(ProxyBlock.Kind.PROXY)
@@ -205,7 +210,7 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
 
     /** The names of the job's services in Consul. Variables that only clients know are left, such as <code>${meta.rack}</code>. */
     public List<String> services() {
-        return JobModel.of(spec).servicesInConsul().stream()
+        return model.servicesInConsul().stream()
                 .map(ServiceBlock::name)
                 .distinct()
                 .toList();
@@ -216,8 +221,8 @@ public record RunningJob(Cluster cluster, JobSpec spec) {
      * {@code nomad} its allocation must be healthy.
      */
     public Set<String> servicesDown() {
-        List<ServiceBlock> inConsul = JobModel.of(spec).servicesInConsul();
-        List<ServiceBlock> inNomad = JobModel.of(spec).servicesInNomad();
+        List<ServiceBlock> inConsul = model.servicesInConsul();
+        List<ServiceBlock> inNomad = model.servicesInNomad();
         List<String> healthyGroups = inNomad.isEmpty()
                 ? List.of()
                 : healthy().stream().map(Allocation::taskGroup).toList();

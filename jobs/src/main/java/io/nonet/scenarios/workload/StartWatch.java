@@ -240,7 +240,7 @@ public final class StartWatch {
         }
         // Another task of the job may write what the template waits for; without one nobody will.
         if (cause(state).filter(event -> event.type().equals(TEMPLATE)).isPresent()) {
-            return JobModel.of(job.spec()).tasks().size() == 1;
+            return job.model().tasks().size() == 1;
         }
         boolean restarts = !state.failed()
                 && TaskLives.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
@@ -256,7 +256,7 @@ public final class StartWatch {
 
     /** By {@code reschedule} of the group, or else of the job. By default Nomad reschedules services and batch jobs. */
     private boolean isRescheduled(String group) {
-        JobModel model = JobModel.of(job.spec());
+        JobModel model = job.model();
         return !model.isEverywhere()
                 && model.groups().stream()
                         .filter(found -> found.name().equals(group))

@@ -44,7 +44,7 @@ final class VolumeLayout {
         this.together = together.stream().anyMatch(one -> one.spec().equals(job.spec()))
                 ? together
                 : Stream.concat(Stream.of(job), together.stream()).toList();
-        this.models = this.together.stream().map(one -> JobModel.of(one.spec())).toList();
+        this.models = this.together.stream().map(AdaptedJob::model).toList();
         this.offered = offered;
         this.homes = VolumeHomes.choose(
                 topology,
@@ -76,7 +76,7 @@ final class VolumeLayout {
     /** The host volumes that a job mounts, and those that the user gave for it. */
     static Set<String> namesOf(AdaptedJob job) {
         Set<String> names = new TreeSet<>(job.file().needs().hostVolumes().keySet());
-        JobModel.of(job.spec()).groups().forEach(group -> names.addAll(group.hostVolumes()));
+        job.model().groups().forEach(group -> names.addAll(group.hostVolumes()));
         names.removeIf(name -> name.isEmpty() || name.startsWith("/"));
         return names;
     }
@@ -165,7 +165,7 @@ final class VolumeLayout {
     private boolean isOnOneByDefault(String name) {
         return !needs.sharing().containsKey(name)
                 && isMadeOnOne(name)
-                && JobModel.of(job.spec()).groups().stream()
+                && job.model().groups().stream()
                         .anyMatch(group -> group.hostVolumes().contains(name));
     }
 

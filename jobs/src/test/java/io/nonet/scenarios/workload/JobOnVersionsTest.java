@@ -107,9 +107,9 @@ class JobOnVersionsTest {
         JobSpec spec = group("'Disconnect':{'LostAfter':1},'Consul':{'Cluster':'default'},'Tasks':[{'Actions':null}]");
         JobFile json = new JobFile("shop.json", spec.json().toString());
 
-        PlannedJob.fitToVersion(on("1.8.0"), json, spec, warnings::add);
+        PlannedJob.fitToVersion(on("1.8.0"), new AdaptedJob(json, spec, Substitutes.NONE, List.of()), warnings::add);
         assertThat(warnings).isEmpty();
-        PlannedJob.fitToVersion(on("1.6.3"), json, spec, warnings::add);
+        PlannedJob.fitToVersion(on("1.6.3"), new AdaptedJob(json, spec, Substitutes.NONE, List.of()), warnings::add);
         assertThat(warnings)
                 .singleElement()
                 .asString()
@@ -169,7 +169,10 @@ class JobOnVersionsTest {
     void doesNotDenyTheAclsThatAClusterHas() {
         JobSpec spec = group("'Tasks':[{'Identities':[{'Name':'consul_default'}]}]");
 
-        PlannedJob.fitToVersion(on("1.7.0").toBuilder().acl(true).build(), FILE, spec, warnings::add);
+        PlannedJob.fitToVersion(
+                on("1.7.0").toBuilder().acl(true).build(),
+                new AdaptedJob(FILE, spec, Substitutes.NONE, List.of()),
+                warnings::add);
 
         assertThat(warnings)
                 .singleElement()
@@ -228,7 +231,8 @@ class JobOnVersionsTest {
     }
 
     private JobSpec fit(JobSpec spec, String version) {
-        return PlannedJob.fitToVersion(on(version), FILE, spec, warnings::add);
+        return PlannedJob.fitToVersion(
+                on(version), new AdaptedJob(FILE, spec, Substitutes.NONE, List.of()), warnings::add);
     }
 
     private static Topology on(String version) {

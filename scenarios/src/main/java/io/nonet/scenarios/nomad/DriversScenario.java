@@ -147,7 +147,7 @@ public record DriversScenario(Cluster cluster, Story story) implements ClusterSt
     }
 
     private void awaitEnded(RunningJob job) {
-        int tasks = JobModel.of(job.spec()).groups().size();
+        int tasks = job.model().groups().size();
         step(
                 "wait until all tasks of " + job.id() + " have ended",
                 await("end of " + job.id(), START_TIMEOUT.plus(SOON)),

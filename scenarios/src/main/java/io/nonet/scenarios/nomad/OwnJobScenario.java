@@ -1,7 +1,6 @@
 package io.nonet.scenarios.nomad;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -52,9 +51,7 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
         TrialOptions options = new TrialOptions(List.of(file));
         options.read = Optional.of(List.of(job));
         options.selection = Selection.of(
-                JobModel.of(job.spec()).isBatch()
-                        ? List.of()
-                        : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT));
+                job.model().isBatch() ? List.of() : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT));
         options.maxOutage(OUTAGE);
         options.looksAtFiles = false;
         options.writes = false;

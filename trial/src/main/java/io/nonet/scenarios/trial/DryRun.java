@@ -58,7 +58,7 @@ public record DryRun(
         } catch (JobFileException e) {
             return refused(file.name(), file.withoutSecrets(Story.reason(e)));
         }
-        JobModel model = JobModel.of(job.spec(), file.name(), file.hcl());
+        JobModel model = job.model();
         FittedCluster cluster = fit.apply(List.of(job));
         List<String> missing = new ArrayList<>(cluster.unmet());
         missing.addAll(job.missingData());

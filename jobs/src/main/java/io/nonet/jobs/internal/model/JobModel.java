@@ -3,14 +3,11 @@ package io.nonet.jobs.internal.model;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.outline.BlockLines;
 import io.nonet.jobs.internal.template.TemplateData;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 
 /**
- * A job, read from the JSON into which Nomad's own parser has turned its file.
+ * A job, read from the JSON into which Nomad's own parser has turned its file. Read it once for each version of that JSON, and hand it on.
  *
  * @param type {@code service}, {@code batch}, {@code system} or {@code sysbatch}
  * @param update the job's own block; those of its groups include it
@@ -30,9 +27,6 @@ public record JobModel(
         String nodePool,
         Optional<Periodic> periodic,
         Optional<Parameters> parameters) {
-    /** Those who wait for a job ask for its model many times a second. */
-    private static final Map<JobSpec, JobModel> READ = Collections.synchronizedMap(new WeakHashMap<>());
-
     public JobModel {
         groups = List.copyOf(groups);
         datacenters = List.copyOf(datacenters);
@@ -51,7 +45,7 @@ public record JobModel(
 
     /** A job whose blocks have no file and no lines. */
     public static JobModel of(JobSpec spec) {
-        return READ.computeIfAbsent(spec, any -> of(spec, "", ""));
+        return of(spec, "", "");
     }
 
     /**
@@ -62,6 +56,11 @@ public record JobModel(
     public static JobModel of(JobSpec spec, String file, String text) {
         BlockLines lines = BlockLines.of(spec.json(), text);
         return new JobReader(spec, pointer -> new Origin(pointer, file, lines.line(pointer))).job();
+    }
+
+    @Override
+    public String toString() {
+        return "JobModel[" + id + "]";
     }
 
     public boolean isSystem() {

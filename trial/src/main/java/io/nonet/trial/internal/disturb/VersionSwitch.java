@@ -4,7 +4,6 @@ import io.nonet.client.nomad.JobPlan;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobChanges;
 import io.nonet.scenarios.workload.AllocationHealth;
-import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Outlook;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -64,7 +63,7 @@ public record VersionSwitch(boolean isRelease, Kind kind) implements Disturber {
         long begin = now(stage);
         JobUpdate update =
                 isRelease ? release(stage, job) : JobUpdate.submit(stage, job, job.spec(), "the old version");
-        Duration each = Collections.max(List.of(update.limitOfOne(), new JobTimes(job.spec()).startLimit()));
+        Duration each = Collections.max(List.of(update.limitOfOne(), job.startLimit));
         stage.notes.tookEffect("Nomad rolled out the " + which + " version of job " + job.id());
         Outlook outlook = new Outlook(job, update::runs, each);
         Optional<String> problem = update.awaitEnd(each.plus(Polling.SOON), () -> {

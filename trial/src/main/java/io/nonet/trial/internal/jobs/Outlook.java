@@ -6,7 +6,6 @@ import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.TaskLives;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
-import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.Comparator;
@@ -144,7 +143,7 @@ public final class Outlook {
                         "waits for task " + task.getKey() + ", which Nomad restarts only in " + Phrases.time(delay));
             }
         }
-        boolean saysHowLong = !new JobTimes(job.spec()).startLimit().isZero();
+        boolean saysHowLong = !job.startLimit.isZero();
         if (own.error.isPresent()
                 && !saysHowLong
                 && timeline.since(own.errorSince).compareTo(SAME_ERROR) >= 0) {

@@ -45,15 +45,16 @@ public final class TrialJob {
     public final JobModel model;
     public final List<Group> groups;
     public final Substitutes substitutes;
+    public final Duration startLimit;
     final JobNeeds.Dispatch dispatch;
 
     TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
-        JobSpec spec = planned.spec();
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
-        this.running = new RunningJob(cluster, spec);
-        this.model = JobModel.of(spec, file.name(), file.hcl());
+        this.running = new RunningJob(cluster, planned.spec(), planned.model());
+        this.model = planned.model();
+        this.startLimit = new JobTimes(planned.spec()).startLimit();
         this.groups = model.groups().stream()
                 .map(group -> Group.of(
                         model,

@@ -252,7 +252,7 @@ public final class TrialJobs {
 
     private Optional<String> awaitStart(TrialJob job) {
         StartWatch watch = new StartWatch(job.running, words -> story.step(words, () -> {}));
-        Duration limit = Collections.max(List.of(Waits.RECOVERY, new JobTimes(job.spec()).startLimit()));
+        Duration limit = Collections.max(List.of(Waits.RECOVERY, job.startLimit));
         Outlook outlook =
                 new Outlook(job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
         try {

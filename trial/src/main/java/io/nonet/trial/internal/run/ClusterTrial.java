@@ -4,7 +4,6 @@ import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.NomadChanges;
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
@@ -157,7 +156,7 @@ final class ClusterTrial {
 
     /** Jobs that end by themselves cannot be disturbed. */
     private boolean isLeftOut(AdaptedJob job) {
-        return !options.onlyStarts() && JobModel.of(job.spec()).isBatch();
+        return !options.onlyStarts() && job.model().isBatch();
     }
 
     /** The jobs to run. */

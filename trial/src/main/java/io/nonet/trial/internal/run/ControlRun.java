@@ -66,7 +66,9 @@ public final class ControlRun {
                     story.step("prepare a control, since " + versions + " was never tested with Nonet", () -> {
                         cluster.readiness().recover(Polling.READY_AGAIN);
                         stop(cluster, jobs);
-                        return SoundJob.like(jobs.stream().map(RunningJob::spec).toList(), cluster.topology()).stream()
+                        return SoundJob.like(
+                                        jobs.stream().map(RunningJob::model).toList(), cluster.topology())
+                                .stream()
                                 .map(job -> job.prepare(cluster))
                                 .toList();
                     });

@@ -6,7 +6,6 @@ import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
-import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.ClusterWatch;
@@ -58,7 +57,7 @@ final class JobStart implements AutoCloseable {
         this.begin = timeline.nanos();
         // A busy host may be why a job misses a short deadline.
         this.untilControl = jobs.all.stream()
-                .map(job -> new JobTimes(job.spec()).startLimit().dividedBy(2))
+                .map(job -> job.startLimit.dividedBy(2))
                 .filter(half -> !half.isZero())
                 .reduce(SLOW, BinaryOperator.minBy(Comparator.naturalOrder()));
     }

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Strategy;
@@ -51,10 +50,9 @@ public final class Shares {
     private final List<Disturbance> together;
 
     /** @param sharesRounds whether agents may be lost together */
-    public Shares(Selection selection, Topology topology, List<JobSpec> jobs, boolean sharesRounds) {
+    public Shares(Selection selection, Topology topology, List<JobModel> jobs, boolean sharesRounds) {
         this.topology = topology;
         this.groups = jobs.stream()
-                .map(JobModel::of)
                 .filter(job -> !job.isBatch())
                 .flatMap(job -> job.groups().stream()
                         .map(group -> Group.of(

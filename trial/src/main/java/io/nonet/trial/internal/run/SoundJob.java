@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
@@ -53,13 +52,12 @@ public record SoundJob(
     }
 
     /** One for each type, driver, kind of network and provider of services that these jobs use together. */
-    static List<SoundJob> like(List<JobSpec> jobs, Topology topology) {
+    static List<SoundJob> like(List<JobModel> jobs, Topology topology) {
         Set<Driver> offered = topology.nomadClients().stream()
                 .flatMap(client -> topology.drivers(client).stream())
                 .collect(Collectors.toSet());
         Set<SoundJob> found = new LinkedHashSet<>();
-        for (JobSpec job : jobs) {
-            JobModel model = JobModel.of(job);
+        for (JobModel model : jobs) {
             for (GroupBlock group : model.groups()) {
                 List<String> used =
                         group.tasks().stream().map(TaskBlock::driver).toList();

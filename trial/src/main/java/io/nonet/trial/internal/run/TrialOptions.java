@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
@@ -105,8 +104,7 @@ public final class TrialOptions {
      */
     public void requireCachesIn(List<AdaptedJob> jobs) {
         List<String> services = jobs.stream()
-                .flatMap(job ->
-                        JobModel.of(job.spec()).lastingServices().stream().map(ServiceBlock::name))
+                .flatMap(job -> job.model().lastingServices().stream().map(ServiceBlock::name))
                 .distinct()
                 .toList();
         for (String cache : limits.caches()) {

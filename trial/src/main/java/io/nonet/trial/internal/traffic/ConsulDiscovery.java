@@ -5,9 +5,8 @@ import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
-import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.Instances;
-import io.nonet.trial.internal.traffic.Discovery.Instance;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -72,14 +71,7 @@ final class ConsulDiscovery implements Discovery {
 
     @Override
     public List<Instance> now() {
-        return instances.now().stream()
-                .map(found -> new Instance(
-                        found.service().id(),
-                        ServiceBlock.allocationId(found.service().id()).orElse(""),
-                        found.node().name(),
-                        found.effectiveAddress(),
-                        found.service().port()))
-                .toList();
+        return instances.now().stream().map(Instance::of).toList();
     }
 
     @Override

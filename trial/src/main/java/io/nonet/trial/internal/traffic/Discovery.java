@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.jobs.internal.discovery.Instance;
 import java.util.List;
 
 /**
@@ -7,13 +8,6 @@ import java.util.List;
  * threads.
  */
 public interface Discovery extends AutoCloseable {
-    /**
-     * An instance of a service.
-     *
-     * @param id in Consul or Nomad
-     */
-    record Instance(String id, String allocation, String node, String address, int port) {}
-
     List<Instance> now();
 
     @Override

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.traffic;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -133,8 +134,8 @@ final class Stores implements AutoCloseable {
     }
 
     /** Without those of another job whose service has the same name. */
-    private List<Discovery.Instance> instances(ServiceProbe probe) {
-        List<Discovery.Instance> listed = targets.instances(probe).get();
+    private List<Instance> instances(ServiceProbe probe) {
+        List<Instance> listed = targets.instances(probe).get();
         try {
             if (listed.stream().anyMatch(one -> !isOwn.containsKey(one.allocation()))) {
                 jobs.all.forEach(job -> job.running.allocations().forEach(one -> isOwn.put(one.id(), true)));
@@ -150,7 +151,7 @@ final class Stores implements AutoCloseable {
 
     /** Those of the first instance that is listed. */
     private List<RunningTask> tasks(ServiceProbe probe) {
-        Optional<String> id = instances(probe).stream().findFirst().map(Discovery.Instance::allocation);
+        Optional<String> id = instances(probe).stream().findFirst().map(Instance::allocation);
         return jobs.running().stream()
                 .filter(allocation -> id.equals(Optional.of(allocation.id())))
                 .flatMap(allocation -> groups(probe)

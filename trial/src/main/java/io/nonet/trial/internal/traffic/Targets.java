@@ -4,12 +4,12 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.junit.Story;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.traffic.Discovery.Instance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,8 +119,8 @@ final class Targets {
                 .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
                 .toList();
         Discovery discovery = lookup.inNomad()
-                ? new NomadDiscovery(nomadOf(lookup.service()), lookup.service(), id -> checked.stream()
-                        .anyMatch(service -> service.hasId(id)))
+                ? new NomadDiscovery(nomadOf(lookup.service()), lookup.service(), instance -> checked.stream()
+                        .anyMatch(service -> service.hasId(instance.id())))
                 : new ConsulDiscovery(cluster, lookup.service(), isDisturbed);
 
         closers.accept(discovery::close);

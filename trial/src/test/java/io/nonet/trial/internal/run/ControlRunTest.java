@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -14,6 +15,7 @@ import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,7 +66,7 @@ class ControlRunTest {
         JobSpec system =
                 TestingJob.job("{'Name':'a','Tasks':[{'Driver':'java'}]}").with(json -> json.put("Type", "system"));
 
-        assertThat(SoundJob.like(List.of(job, job, system), Topology.nineNodes()))
+        assertThat(SoundJob.like(Stream.of(job, job, system).map(JobModel::of).toList(), Topology.nineNodes()))
                 .containsExactly(
                         new SoundJob(Driver.DOCKER, false, true, false),
                         new SoundJob(Driver.EXEC, false, false, true),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.docker.internal.EngineCapacity;
+import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Driver;
@@ -22,7 +23,7 @@ class SharesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 8})
     void eachDisturbanceRunsOnceInItsOrderOnAClusterThatShowsIt(int clusters) {
-        Shares shares = new Shares(Selection.parse("all"), NINE, job(3, "docker", 100), true);
+        Shares shares = new Shares(Selection.parse("all"), NINE, models(job(3, "docker", 100)), true);
 
         List<List<Disturbance>> divided = shares.among(clusters);
 
@@ -35,14 +36,15 @@ class SharesTest {
 
     @Test
     void theWayBackStaysWithItsRelease() {
-        assertThat(new Shares(Selection.USUAL.withRelease(), NINE, job(3, "exec", 100), true).among(8))
+        assertThat(new Shares(Selection.USUAL.withRelease(), NINE, models(job(3, "exec", 100)), true).among(8))
                 .contains(Selection.OF_RELEASE);
     }
 
     @Test
     void noClusterIsLaunchedForNothing() {
         assertThat(usual(NINE, 3, 100).among(8)).hasSize(5);
-        assertThat(new Shares(Selection.parse("lost-vault,changed-key"), NINE, job(3, "exec", 100), true).among(3))
+        assertThat(new Shares(Selection.parse("lost-vault,changed-key"), NINE, models(job(3, "exec", 100)), true)
+                        .among(3))
                 .hasSize(1);
     }
 
@@ -90,12 +92,16 @@ class SharesTest {
     }
 
     private static Shares usual(Topology topology, int count, int megabytes) {
-        return new Shares(Selection.USUAL, topology, job(count, "exec", megabytes), true);
+        return new Shares(Selection.USUAL, topology, models(job(count, "exec", megabytes)), true);
     }
 
     private static List<JobSpec> job(int count, String driver, int megabytes) {
         return List.of(TestingJob.job(
                 "{'Name':'g','Count':%d,'Tasks':[{'Name':'a','Driver':'%s','Resources':{'MemoryMB':%d}}]}"
                         .formatted(count, driver, megabytes)));
+    }
+
+    private static List<JobModel> models(List<JobSpec> jobs) {
+        return jobs.stream().map(JobModel::of).toList();
     }
 }
