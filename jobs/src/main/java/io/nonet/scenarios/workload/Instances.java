@@ -74,6 +74,12 @@ public final class Instances implements AutoCloseable {
         return new Instances(cluster.consul(), service, new AgentsView(cluster)::passes, cluster.timeline());
     }
 
+    /** The same with the instances that pass a test of your own besides. It sees each instance of each answer. */
+    public static Instances followAtAgents(Cluster cluster, String service, Predicate<ServiceInstance> alsoCounts) {
+        return new Instances(
+                cluster.consul(), service, alsoCounts.or(new AgentsView(cluster)::passes), cluster.timeline());
+    }
+
     private void poll() {
         if (timeline.nanos() < nextQuery) {
             return;

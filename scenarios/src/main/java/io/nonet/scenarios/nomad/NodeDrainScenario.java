@@ -249,7 +249,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
                     .hasSize(COUNT / clients().size()));
         }
         Set<String> drained = drains.stream().map(drain -> drain.node().name()).collect(toSet());
-        try (var instances = Instances.followAtAgents(cluster, "web");
+        try (var instances = Instances.followAtAgents(cluster, "web", new LateChecks());
                 var traffic = workload.askFor("web");
                 var slowRequests = startSlowRequests(instances.now().stream()
                         .filter(instance -> drained.contains(instance.node().name()))

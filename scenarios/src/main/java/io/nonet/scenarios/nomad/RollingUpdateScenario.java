@@ -152,7 +152,7 @@ public record RollingUpdateScenario(Cluster cluster, Story story) implements Clu
                     workload.run("web", job -> job.with(json -> setUp.accept(json.withObject("/Update"))), COUNT);
             // Nomad reverts to the last version whose deployment was successful.
             awaitSuccess(web, 0);
-            try (var instances = Instances.followAtAgents(cluster, "web");
+            try (var instances = Instances.followAtAgents(cluster, "web", new LateChecks());
                     var traffic = workload.askFor("web")) {
                 long start = now();
                 rollOut.accept(web, traffic);

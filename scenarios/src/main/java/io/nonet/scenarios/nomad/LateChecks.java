@@ -1,0 +1,29 @@
+package io.nonet.scenarios.nomad;
+
+import io.nonet.client.consul.HealthCheck;
+import io.nonet.client.consul.ServiceInstance;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Whether an instance has been healthy, and only its check has run out of time since. A busy host does that to any instance, which says
+ * nothing about how many Nomad takes away at once. One that was stopped refuses its check, or is not listed. Not thread-safe.
+ */
+final class LateChecks implements Predicate<ServiceInstance> {
+    private final Set<String> wereHealthy = new HashSet<>();
+
+    @Override
+    public boolean test(ServiceInstance instance) {
+        if (instance.isPassing()) {
+            wereHealthy.add(instance.service().id());
+        }
+        return wereHealthy.contains(instance.service().id())
+                && instance.checks().stream().allMatch(check -> check.isPassing() || isLate(check));
+    }
+
+    /** Consul passes on the error of Go's HTTP client. */
+    private static boolean isLate(HealthCheck check) {
+        return check.output().contains("Client.Timeout exceeded");
+    }
+}
