@@ -36,6 +36,7 @@
         <module>reports</module>
         <module>jobs</module>
         <module>trial</module>
+        <module>pipeline</module>
         <module>scenarios</module>
         <module>examples</module>
         <module>cli</module>
@@ -173,6 +174,11 @@
             <dependency>
                 <groupId>io.nonet</groupId>
                 <artifactId>nonet-trial</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-pipeline</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

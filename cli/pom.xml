@@ -48,6 +48,10 @@
         </dependency>
         <dependency>
             <groupId>io.nonet</groupId>
+            <artifactId>nonet-pipeline</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
         </dependency>
         <dependency>
@@ -61,10 +65,6 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.github.java-diff-utils</groupId>
-            <artifactId>java-diff-utils</artifactId>
         </dependency>
         <dependency>
             <groupId>org.awaitility</groupId>

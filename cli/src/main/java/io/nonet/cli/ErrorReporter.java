@@ -3,6 +3,8 @@ package io.nonet.cli;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.Terminal;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.junit.Story;
 import io.nonet.observe.RunFileException;
 import io.nonet.topology.NearestWord;
 import java.io.IOException;
@@ -26,6 +28,9 @@ record ErrorReporter(Terminal terminal, boolean debug)
         implements IExecutionExceptionHandler, IParameterExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+        if (failure instanceof WrongSettingException) {
+            return handleParseException(new ParameterException(command, Story.reason(failure)), new String[0]);
+        }
         return failure instanceof ParameterException wrong
                 ? handleParseException(wrong, new String[0])
                 : report(failure);
@@ -45,11 +50,7 @@ record ErrorReporter(Terminal terminal, boolean debug)
         } else {
             // Picocli's message starts with "Error: " if an option of a group is missing.
             String message = String.valueOf(wrong.getMessage()).replaceFirst("^Error: ", "");
-            // It also repeats a value without a name, which may be a secret.
-            terminal.say("nonet: "
-                    + message.replaceFirst(
-                            "(?s)^Value for option option '(.*?)' \\((.*?)\\) should be in KEY=VALUE format.*",
-                            "$1: expected $2, found no equals sign"));
+            terminal.say("nonet: " + message);
         }
         terminal.say("  See " + command.getCommandSpec().qualifiedName() + " --help.");
         return ExitCode.USAGE;

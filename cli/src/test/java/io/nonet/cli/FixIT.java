@@ -51,10 +51,13 @@ class FixIT {
         Path file =
                 Files.writeString(Files.createDirectory(folder.resolve("jobs")).resolve("cache.nomad"), JOB);
         Files.writeString(file.resolveSibling("command.txt"), "/opt/cache\n");
+        Files.writeString(file.resolveSibling("nonet.yaml"), """
+                layout: three
+                jobs:
+                  cache: {files: cache.nomad, stand-ins: true, against: killed-task}
+                """);
         TestingCommand command = TestingCommand.start(
-                folder,
-                "try jobs/cache.nomad --stand-ins --layout three --against killed-task --max-outage 10s --fix --write --json"
-                        .split(" ", -1));
+                folder, "try cache --config jobs/nonet.yaml --max-outage 10s --fix --write --json".split(" ", -1));
         command.requireExit(ExitCode.OK, Duration.ofMinutes(10));
         assertThat(file).hasContent(JOB.replace("12s", "1s"));
         JsonNode json = new ObjectMapper().readTree(command.output().toFile());

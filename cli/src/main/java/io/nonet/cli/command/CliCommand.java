@@ -1,12 +1,10 @@
 package io.nonet.cli.command;
 
-import io.nonet.topology.Layout;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -45,7 +43,6 @@ public abstract class CliCommand implements Callable<Integer> {
     public final CommandLine toCommandLine(CliContext given) {
         CommandLine line = new CommandLine(this)
                 .registerConverter(Duration.class, HumanText::parseDuration)
-                .registerConverter(Layout.class, HumanText.enumConverter(Layout.class))
                 .setCaseInsensitiveEnumValuesAllowed(true);
         use(given);
         arrangeHelp(line);
@@ -125,13 +122,8 @@ public abstract class CliCommand implements Callable<Integer> {
             return new ParameterException(command.commandLine(), problem);
         }
 
-        protected final Map<String, String> environment() {
-            return command.commandLine().<CliCommand>getCommand().context.environment();
-        }
-
-        /** The parser of the command. */
-        public final CommandLine commandLine() {
-            return command.commandLine();
+        protected final CliContext context() {
+            return command.commandLine().<CliCommand>getCommand().context;
         }
 
         protected final boolean isGiven(String option) {

@@ -10,14 +10,12 @@ import io.nonet.digitalocean.DropletPlace;
 import io.nonet.digitalocean.DropletProvisioner;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Timeline;
-import io.nonet.topology.Topology;
-import io.nonet.topology.Versions;
+import io.nonet.pipeline.internal.host.Host;
 import io.nonet.topology.pki.ClusterSecrets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -58,21 +56,8 @@ public record CliContext(
         return new CliContext(terminal, Clock.systemUTC(), folder, environment, () -> engine);
     }
 
-    /**
-     * Builds the machine images of a cluster that Docker does not have yet. Does nothing if all nodes have the default versions and none runs Vault, since the
-     * script {@code nonet} has built their image. With {@code --no-install} nothing is built.
-     */
-    public void buildNonDefaultImages(Topology topology) {
-        if (topology.vault() || !topology.allVersions().equals(List.of(Versions.DEFAULT))) {
-            buildImages(topology);
-        }
-    }
-
-    /** The same with the default image, for a command that the script has not built it for. */
-    public void buildImages(Topology topology) {
-        if (!"no".equals(environment.get("NONET_INSTALL"))) {
-            engine.get().prepare(topology, terminal::say);
-        }
+    public Host host() {
+        return new Host(workingDirectory, environment, clock, engine, terminal::say);
     }
 
     public CliContext with(Terminal other) {

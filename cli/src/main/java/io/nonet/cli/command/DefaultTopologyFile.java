@@ -1,36 +1,26 @@
 package io.nonet.cli.command;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
-import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The topology file that commands use without being told: {@code nonet.yaml} in the working directory. */
-public final class DefaultTopologyFile {
+final class DefaultTopologyFile {
     private static final Pattern NAME_LINE = Pattern.compile("(?m)^name *:[ \\t]*[\"']?([^\\s\"']+)");
 
     private DefaultTopologyFile() {}
 
-    /** Those of {@code nonet.yaml} and {@code nonet.yml} that are in a folder, even as a broken link. The first one counts. */
-    public static List<Path> in(Path folder) {
-        return Stream.of("nonet.yaml", "nonet.yml")
-                .map(folder::resolve)
-                .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
-                .toList();
-    }
-
     /** The cluster that commands in a folder work on without {@code --name}. Never fails, whatever is in the file. */
     static String clusterName(Path folder) {
         try {
-            return in(folder).stream()
+            return TopologyChoice.defaultFiles(folder).stream()
                     .findFirst()
                     .flatMap(DefaultTopologyFile::name)
                     .map(ClusterCommand::requireValid)

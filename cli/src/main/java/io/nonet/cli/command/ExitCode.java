@@ -1,22 +1,12 @@
 package io.nonet.cli.command;
 
-import io.nonet.chaos.FaultException;
 import io.nonet.chaos.history.HistoryException;
-import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.schedule.ScheduleFileException;
-import io.nonet.cli.command.InputFile.WrongFileException;
-import io.nonet.client.ClientException;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.NoAgreedLeaderException;
-import io.nonet.cluster.NotReadyException;
 import io.nonet.digitalocean.LaunchPlan.UnavailableChoiceException;
-import io.nonet.observe.Judged;
-import io.nonet.observe.RunFileException;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.reports.KnownRuns.UnknownRunException;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.topology.TopologyException;
-import io.nonet.topology.file.TopologyFileException;
+import io.nonet.trial.internal.run.TrialOutcome;
 
 /** The exit codes, and which one an exception leads to. An interrupted command ends with the JVM's 130. */
 public final class ExitCode {
@@ -45,29 +35,26 @@ public final class ExitCode {
     }
 
     public static int of(Throwable failure) {
-        if (failure instanceof TopologyException
-                || failure instanceof TopologyFileException
-                || failure instanceof ScheduleFileException
+        if (failure instanceof ScheduleFileException
                 || failure instanceof HistoryException
-                || failure instanceof JobFileException
                 || failure instanceof UnavailableChoiceException
-                || failure instanceof UnknownRunException
-                || failure instanceof WrongFileException) {
+                || failure instanceof UnknownRunException) {
             return USAGE;
         }
-        if (failure instanceof MachineException || failure instanceof RunFileException) {
-            return UNUSABLE;
-        }
-        if (failure instanceof Judged judged) {
-            return of(judged.verdict());
-        }
-        if (failure instanceof NotReadyException
-                || failure instanceof NoAgreedLeaderException
-                || failure instanceof FaultException
-                || failure instanceof LinkException
-                || failure instanceof ClientException) {
-            return FAILED;
-        }
-        return INTERNAL;
+        return switch (ErrorKind.of(failure)) {
+            case WRONG_INPUT -> USAGE;
+            case UNSUPPORTED -> UNUSABLE;
+            case FAILED -> FAILED;
+            case INCONCLUSIVE -> INCONCLUSIVE;
+            case BUG -> INTERNAL;
+        };
+    }
+
+    public static int of(TrialOutcome trial) {
+        return switch (trial.end()) {
+            case JUDGED -> of(trial.result().verdict());
+            case REFUSED -> USAGE;
+            case CRASHED -> INTERNAL;
+        };
     }
 }

@@ -1,11 +1,11 @@
 package io.nonet.cli.command;
 
+import io.nonet.jobs.internal.settings.Durations;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
@@ -13,11 +13,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Formats and parses what people read and type: numbers, durations, versions, words for options, and command lines. */
 public final class HumanText {
-    private static final Pattern DURATION = Pattern.compile("(?:[0-9]{1,9}(?:ms|[smhd]))+");
-    private static final Pattern PART = Pattern.compile("([0-9]+)(ms|[smhd])");
-    /** A hundred years: more is a typing error, and could not be counted in nanoseconds. */
-    private static final Duration LONGEST = Duration.ofDays(36_500);
-
     /** A word that needs no quotes in a shell. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@%+,-]+");
 
@@ -58,33 +53,13 @@ public final class HumanText {
         return end.isAfter(now) ? "expires in " + distance : "expired " + distance + " ago";
     }
 
-    /**
-     * Parses a duration such as {@code 90s}, {@code 2m}, {@code 72h}, {@code 3d} or {@code 1h30m}.
-     *
-     * @throws TypeConversionException if the text is not a duration, or longer than a hundred years
-     */
+    /** {@link Durations#parse} for an option. */
     public static Duration parseDuration(String text) {
-        if (!DURATION.matcher(text).matches()) {
-            throw new TypeConversionException(
-                    "expected a duration such as 90s, 2m, 72h, 3d or 1h30m, found '" + text + "'");
+        try {
+            return Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(String.valueOf(e.getMessage()));
         }
-        Duration sum = Duration.ZERO;
-        Matcher part = PART.matcher(text);
-        while (part.find()) {
-            long amount = Long.parseLong(part.group(1));
-            sum = sum.plus(
-                    switch (part.group(2)) {
-                        case "ms" -> Duration.ofMillis(amount);
-                        case "s" -> Duration.ofSeconds(amount);
-                        case "m" -> Duration.ofMinutes(amount);
-                        case "h" -> Duration.ofHours(amount);
-                        default -> Duration.ofDays(amount);
-                    });
-        }
-        if (sum.compareTo(LONGEST) > 0) {
-            throw new TypeConversionException("expected at most " + LONGEST.toDays() + "d, found '" + text + "'");
-        }
-        return sum;
     }
 
     /** The word for an enum value: {@code on-failure} for {@code ON_FAILURE}. */

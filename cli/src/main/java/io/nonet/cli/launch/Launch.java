@@ -2,7 +2,6 @@ package io.nonet.cli.launch;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
@@ -23,6 +22,7 @@ import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Judged;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;

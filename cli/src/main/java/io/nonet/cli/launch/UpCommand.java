@@ -4,12 +4,12 @@ import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InputFile;
 import io.nonet.cli.dashboard.DashboardCommand;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.Quote;
+import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -116,7 +116,8 @@ public final class UpCommand extends CliCommand {
         require("--ttl", lifetime, LONGEST_LIFETIME);
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
-        boolean upload = options.binaries().filter("upload"::equalsIgnoreCase).isPresent();
+        boolean upload =
+                options.choice().binaries().filter("upload"::equalsIgnoreCase).isPresent();
         checkBinaries();
         Topology topology = topology();
         warn(Release.warnings(topology));
@@ -144,10 +145,10 @@ public final class UpCommand extends CliCommand {
 
     /** {@code --binaries} takes a folder on Docker, and a word on DigitalOcean. */
     private void checkBinaries() {
-        options.binaries().ifPresent(binaries -> {
+        options.choice().binaries().ifPresent(binaries -> {
             if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
                 provider.requireCloudFor("--binaries");
-                options.ignoreBinaries();
+                options.choice().ignoreBinaries();
             } else if (provider.isCloud()) {
                 throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
             }
@@ -155,11 +156,13 @@ public final class UpCommand extends CliCommand {
     }
 
     private String repeatCommand(Topology topology) {
-        return (typedCommandLine() + " " + HumanText.commandLine(options.untypedWords(topology))).strip();
+        return (typedCommandLine() + " "
+                        + HumanText.commandLine(options.choice().untypedWords(topology)))
+                .strip();
     }
 
     private Topology topology() {
-        Topology topology = options.topology(context);
+        Topology topology = options.choice().topology();
         TopologyBuilder builder = topology.toBuilder().name(name == null ? topology.name() : name);
         Map.of(Agent.CONSUL, consulConfig, Agent.NOMAD, nomadConfig)
                 .forEach((agent, files) -> files.forEach(given -> builder.configuration(
@@ -175,7 +178,7 @@ public final class UpCommand extends CliCommand {
                             + " is in use by a cluster on DigitalOcean that was launched from this folder.",
                     "Choose another with --name, or remove that cluster: nonet down --name " + topology.name() + ".");
         }
-        context.buildNonDefaultImages(topology);
+        context.host().buildNonDefaultImages(topology);
         warn(context.engine().get().warnings(topology));
         Launch.onDocker(context, topology, lifetime, limit, keep, repeatCommand(topology))
                 .run(this::report);

@@ -4,7 +4,6 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.Force;
 import io.nonet.cluster.AgentSystem;
@@ -14,6 +13,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.SoleUse;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.cluster.VersionCheck;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
@@ -86,7 +86,7 @@ public final class UpgradeCommand extends ClusterCommand {
                 .distinct()
                 .toList());
         if (before.nodes().stream().anyMatch(node -> !before.versions(node).equals(after.versions(node)))) {
-            context.buildNonDefaultImages(after);
+            context.host().buildNonDefaultImages(after);
         }
         upgrade(cluster, after);
         return ExitCode.OK;

@@ -1,8 +1,8 @@
 package io.nonet.cli.operate;
 
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.fault.Force;
 import io.nonet.cluster.Cluster;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import picocli.CommandLine.Mixin;
 
 /** A command that runs {@linkplain io.nonet.cluster.Operations operations}. It succeeds only if Consul and Nomad have leaders afterwards. */

@@ -1,9 +1,9 @@
 package io.nonet.cli.operate;
 
-import io.nonet.cli.command.InputFile;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Reconfiguration;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;

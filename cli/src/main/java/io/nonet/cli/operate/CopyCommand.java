@@ -2,11 +2,11 @@ package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.InputFile.WrongFileException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NodeCopy;
 import io.nonet.observe.FileErrors;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.nonet.cli.operate;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.UnfinishedOperation;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;

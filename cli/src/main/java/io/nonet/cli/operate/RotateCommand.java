@@ -2,12 +2,12 @@ package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.GossipRotation;
 import io.nonet.cluster.UnfinishedOperation;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.pki.ClusterSecrets;

@@ -1,9 +1,9 @@
 package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Snapshots;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;

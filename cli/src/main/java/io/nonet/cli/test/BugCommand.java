@@ -7,6 +7,7 @@ import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.Bugs;
 import io.nonet.topology.Agent;
@@ -87,7 +88,7 @@ public final class BugCommand extends CliCommand {
         topologies.values().stream().distinct().forEach(topology -> {
             VersionCheck.requireUsable(topology);
             warn(Release.warnings(topology));
-            context.buildNonDefaultImages(topology);
+            context.host().buildNonDefaultImages(topology);
         });
         new ScenarioSettings().apply(context.workingDirectory(), Optional.empty(), Map.of(), Keep.ON_FAILURE);
         return run(topologies);
@@ -133,7 +134,7 @@ public final class BugCommand extends CliCommand {
         terminal.print(table.toString());
         ScenarioOutcomes together = new ScenarioOutcomes(
                 outcomes.stream().flatMap(own -> own.tests().stream()).toList());
-        ScenarioRunner.report(context, "nonet bug", together.folders())
+        Pages.ofRuns(context.host(), "nonet bug", together.folders())
                 .ifPresent(page -> terminal.print("report: " + page));
         return together.exitCode();
     }

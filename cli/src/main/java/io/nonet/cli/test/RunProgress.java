@@ -1,7 +1,6 @@
 package io.nonet.cli.test;
 
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.StepPrinter;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
@@ -16,6 +15,7 @@ import io.nonet.observe.ObservationListener;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.VisibleText;
+import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.html.Survival;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +39,11 @@ public final class RunProgress implements ObservationListener {
 
     public RunProgress(Terminal terminal) {
         this.terminal = terminal;
+    }
+
+    /** Keeps the failures of runs out of the log, since this class prints them. */
+    public static void logNoFailures() {
+        System.setProperty("org.slf4j.simpleLogger.log.io.nonet.junit.TestRun", "error");
     }
 
     /** Prints nothing more: after an interrupt, what happens does not belong to the test. */

@@ -5,13 +5,19 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Keep;
+import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.drills.Mistakes;
+import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.topology.Agent;
@@ -20,6 +26,7 @@ import io.nonet.topology.NearestWord;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.trial.internal.run.ParsedJobs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -182,7 +189,7 @@ public final class ScenarioCommand extends CliCommand {
         private boolean mistake;
 
         @Mixin
-        private final JobCluster jobCluster = new JobCluster();
+        private final KeyOptions fit = new KeyOptions(JobCluster.KEYS);
 
         @Mixin
         private final UpgradeOptions upgrade = new UpgradeOptions();
@@ -199,12 +206,14 @@ public final class ScenarioCommand extends CliCommand {
                     // First, so that an error in the job file is found before other scenarios have run.
                     .sorted(Comparator.comparing(scenario -> !scenario.name().equals(ScenarioSettings.OWN_JOB)))
                     .toList();
+            JobCluster jobCluster = new JobCluster(context.host(), fit.settings(), options.choice());
+            var unused = settings.settings().number(TrialKeys.SEED);
             if (job == null) {
                 settings.requireNoJobOptions();
                 jobCluster.requireNoOptions("without --job FILE");
             }
-            if (settings.hasStandIns()) {
-                options.goOffline();
+            if (settings.settings().isOn(InputKeys.STAND_INS)) {
+                options.choice().goOffline();
             }
             Optional<OwnJob> ownJob = Optional.ofNullable(job).map(settings::read);
             if (ownJob.isPresent() && !names.contains(ScenarioSettings.OWN_JOB)) {
@@ -223,10 +232,10 @@ public final class ScenarioCommand extends CliCommand {
             Optional<String> cluster = settings.cluster();
             Map<String, Topology> topologies = new HashMap<>();
             if (cluster.isPresent()) {
-                options.requireAtMostOfflineWith("--cluster");
+                options.choice().requireAtMostOfflineWith("--cluster");
                 jobCluster.requireNoOptions("with --cluster");
                 Topology found = context.open(cluster.get()).topology();
-                options.requireOffline(found);
+                options.choice().requireOffline(found);
                 chosen.forEach(scenario -> scenario.requireFit(found));
                 chosen.forEach(scenario -> topologies.put(scenario.name(), found));
                 warn(Release.warnings(found));
@@ -253,27 +262,35 @@ public final class ScenarioCommand extends CliCommand {
             ownJob.filter(any -> cluster.isEmpty()).ifPresent(own -> {
                 List<JobFile> files =
                         JobSettings.read(own.properties()).stream().toList();
-                topologies.computeIfPresent(ScenarioSettings.OWN_JOB, (name, base) -> jobCluster
-                        .choose(context, options, base, jobCluster.read(context, options, base, files, true), true)
-                        .topology());
+                topologies.computeIfPresent(ScenarioSettings.OWN_JOB, (name, base) -> fitted(jobCluster, base, files));
                 words.computeIfPresent(ScenarioSettings.OWN_JOB, (name, some) -> Stream.concat(
-                                some.stream(), jobCluster.words().stream())
+                                some.stream(), fit.settings().words(List.of(JobCluster.ALLOW_PRIVILEGED)).stream())
                         .toList());
             });
             settings.apply(context.workingDirectory(), ownJob, words, keep);
             return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();
         }
 
+        private Topology fitted(JobCluster cluster, Topology base, List<JobFile> files) {
+            cluster.requireUsable();
+            try (Parser parser = new Parser(context.host(), base)) {
+                FittedCluster fitted =
+                        cluster.fitted(base, new ParsedJobs(parser.read(files, base, true), List.of()), true);
+                cluster.announce(fitted, files.get(0).name());
+                return cluster.toLaunch(fitted.topology());
+            }
+        }
+
         /** Plans all scenarios, which may refuse one, and only then builds their machine images. Returns the plans by name. */
         private Map<String, ScenarioPlan> prepare(List<ScenarioDescription> chosen) {
             Map<String, ScenarioPlan> plans = new LinkedHashMap<>();
-            chosen.forEach(scenario ->
-                    plans.put(scenario.name(), ScenarioPlan.of(scenario, options, upgrade, job != null, context)));
+            chosen.forEach(scenario -> plans.put(
+                    scenario.name(), ScenarioPlan.of(scenario, options.choice(), upgrade, job != null, context)));
             warn(plans.values().stream()
                     .flatMap(ScenarioPlan::warnings)
                     .distinct()
                     .toList());
-            plans.values().stream().flatMap(ScenarioPlan::images).forEach(context::buildNonDefaultImages);
+            plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildNonDefaultImages);
             return plans;
         }
     }

@@ -1,10 +1,11 @@
 package io.nonet.cli.test;
 
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.UpgradeOptions.Upgrades;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
@@ -24,12 +25,12 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
      * Makes the plan. Tells the user if the file describes other nodes than the scenario gets, and which versions an upgrade has.
      *
      * @param hasOwnJob whether the user gave a job file
-     * @throws picocli.CommandLine.ParameterException if the options do not fit the scenario
+     * @throws RuntimeException with exit code 64 if the options do not fit the scenario
      * @throws io.nonet.cluster.EnvironmentUnusableException if the versions are not supported
      */
     static ScenarioPlan of(
             ScenarioDescription scenario,
-            TopologyOptions options,
+            TopologyChoice options,
             UpgradeOptions upgrade,
             boolean hasOwnJob,
             CliContext context) {
@@ -39,8 +40,8 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
             return new ScenarioPlan(topology, Optional.empty(), options.words(topology));
         }
         if (options.binaries().isPresent()) {
-            throw options.wrong("--binaries: expected without scenario " + scenario.name()
-                    + ", which upgrades between released versions");
+            throw TopologyKeys.BINARIES.wrong(
+                    "expected without scenario " + scenario.name() + ", which upgrades between released versions");
         }
         Upgrades upgrades = upgrade.choose(topology(scenario, options, hasOwnJob, context), options, context);
         context.terminal().say("nonet: " + scenario.name() + ": " + upgrades.text());
@@ -60,13 +61,13 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
     }
 
     private static Topology topology(
-            ScenarioDescription scenario, TopologyOptions options, boolean hasOwnJob, CliContext context) {
-        Optional<Topology> file = options.inFile(context);
-        if (options.choosesLayout(context)) {
-            Topology chosen = options.temporary(scenario.topology().name(), context);
+            ScenarioDescription scenario, TopologyChoice options, boolean hasOwnJob, CliContext context) {
+        Optional<Topology> file = options.inFile();
+        if (options.choosesLayout()) {
+            Topology chosen = options.temporary(scenario.topology().name());
             List<String> lacks = scenario.lacks(chosen);
             if (lacks.isEmpty()) {
-                return withOwnSettings(chosen, scenario.topology(), options, context);
+                return withOwnSettings(chosen, scenario.topology(), options);
             }
             if (!options.nodeWords().isEmpty()) {
                 throw new EnvironmentUnusableException(
@@ -75,7 +76,7 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
                         "Run it without that; docs/scenarios.md lists the scenarios for each layout.");
             }
         } else if (file.filter(found -> runsOn(scenario, hasOwnJob, found)).isPresent()) {
-            return options.temporary(scenario.topology().name(), context);
+            return options.temporary(scenario.topology().name());
         }
         file.map(ScenarioPlan::shape)
                 .filter(shape ->
@@ -83,17 +84,16 @@ record ScenarioPlan(Topology topology, Optional<Upgrades> upgrades, List<String>
                 .ifPresent(shape -> context.terminal()
                         .say("nonet: scenario " + scenario.name()
                                 + " needs its own nodes; it gets only the versions and the configuration of "
-                                + options.fileName(context).orElseThrow()));
-        return options.applyTo(scenario.topology(), context);
+                                + options.fileName().orElseThrow()));
+        return options.applyTo(scenario.topology());
     }
 
     /** The chosen nodes, with the ACLs and the mesh that the scenario asks for, and its versions where the user has chosen none. */
-    private static Topology withOwnSettings(
-            Topology chosen, Topology own, TopologyOptions options, CliContext context) {
+    private static Topology withOwnSettings(Topology chosen, Topology own, TopologyChoice options) {
         TopologyBuilder builder =
                 chosen.toBuilder().acl(chosen.acl() || own.acl()).connect(chosen.connect() || own.connect());
         chosen.agents().stream()
-                .filter(agent -> !options.chooses(agent, context))
+                .filter(agent -> !options.chooses(agent))
                 .forEach(agent -> builder.version(agent, own.versions().of(agent)));
         return builder.build();
     }

@@ -14,12 +14,10 @@ import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.ObservationListener;
-import io.nonet.reports.RunIndex;
-import io.nonet.reports.model.UnusableFolderException;
+import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.BugShown;
 import io.nonet.topology.Topology;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,7 +54,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * @param topologies the clusters to launch, or the existing one, by the scenario's name; without one, a scenario has that of its annotation
  * @param tags for scenarios of which only some tests run: the JUnit tag of these tests, by the scenario's name
  */
-public record ScenarioRunner(
+record ScenarioRunner(
         CliContext context,
         List<ScenarioDescription> scenarios,
         int repeat,
@@ -69,31 +67,9 @@ public record ScenarioRunner(
         ScenarioOutcomes outcomes = execute();
         outcomes.lines().forEach(terminal::print);
         String names = scenarios.stream().map(ScenarioDescription::name).collect(joining(" "));
-        report(context, "nonet scenario run " + names, outcomes.folders())
+        Pages.ofRuns(context.host(), "nonet scenario run " + names, outcomes.folders())
                 .ifPresent(page -> terminal.print("report: " + page));
         return outcomes.exitCode();
-    }
-
-    /**
-     * Writes the reports of all runs. Returns the path of the only report, or of the index page if there are several. If they cannot be
-     * written, prints a message and returns nothing: the results are valid without them.
-     */
-    public static Optional<Path> report(CliContext context, String title, List<Path> folders) {
-        try {
-            List<Path> files =
-                    folders.stream().map(run -> run.resolve("run.json")).toList();
-            Optional<Path> index =
-                    RunIndex.writeReports(context.workingDirectory().resolve("runs"), title, files);
-            if (folders.size() == 1) {
-                Path page = folders.get(0).resolve("report.html");
-                // If this page could not be made, the index says why.
-                return Files.exists(page) ? Optional.of(page) : index;
-            }
-            return index;
-        } catch (UnusableFolderException e) {
-            context.terminal().say("nonet: cannot write the report: " + e.getMessage());
-            return Optional.empty();
-        }
     }
 
     /** Runs the scenarios. Returns their results once all launched clusters are removed. */

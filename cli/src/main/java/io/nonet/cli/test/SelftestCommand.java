@@ -58,29 +58,30 @@ public final class SelftestCommand extends CliCommand {
         if (Files.isDirectory(file) || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
             throw wrong("--output: expected a file in a folder that you may write to, found " + output);
         }
-        List<String> shape = options.shapeWords().stream()
+        List<String> shape = options.choice().shapeWords().stream()
                 .filter(word -> !word.matches("--vault.*|--connect"))
                 .toList();
         if (!shape.isEmpty()) {
             throw wrong(String.join(" ", shape)
                     + ": expected without selftest, which tries versions on the usual nine nodes");
         }
-        Topology topology = options.applyTo(Topology.nineNodes(), context).toBuilder()
+        Topology topology = options.choice().applyTo(Topology.nineNodes()).toBuilder()
                 .acl(false)
                 .plainApi(false)
                 .build();
-        context.buildNonDefaultImages(topology);
+        context.host().buildNonDefaultImages(topology);
         warn(Release.of(topology).stream()
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
                 .flatMap(release -> release.warning().stream())
                 .toList());
-        ScenarioSettings.logNoFailures();
+        RunProgress.logNoFailures();
         RunProgress progress = new RunProgress(terminal);
         return TestInterrupt.guard(context, Optional.empty(), progress::silence, () -> run(topology, file, progress));
     }
 
     private int run(Topology topology, Path file, RunProgress progress) {
-        String command = ("./nonet selftest " + HumanText.commandLine(options.words(topology))).strip();
+        String command =
+                ("./nonet selftest " + HumanText.commandLine(options.choice().words(topology))).strip();
         try (ClusterRun run = ClusterRun.begin(
                 context.workingDirectory(), topology, Optional.empty(), "selftest", "selftest", 0, command)) {
             SelftestReport report = Selftest.run(context, topology, run, progress::say);

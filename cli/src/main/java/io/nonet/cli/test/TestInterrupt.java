@@ -1,10 +1,10 @@
 package io.nonet.cli.test;
 
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.InterruptHandler;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -10,7 +10,6 @@ import io.nonet.chaos.workload.Workload;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InputFile;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.launch.TopologyOptions;
@@ -23,6 +22,8 @@ import io.nonet.cluster.RunRecord;
 import io.nonet.cluster.SoleUse;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -146,8 +147,9 @@ public final class TortureCommand extends ClusterCommand {
             // Checks the options before it connects to the cluster.
             schedule(Topology.nineNodes());
         }
-        Topology topology =
-                options.areGiven() ? newTopology() : context.open(name()).topology();
+        Topology topology = options.choice().areGiven()
+                ? newTopology()
+                : context.open(name()).topology();
         if (workload != null && workload != Workload.VARIABLES && !topology.hasConsul()) {
             throw wrong("--workload: expected variables on a cluster without Consul, found " + workload.word());
         }
@@ -160,22 +162,22 @@ public final class TortureCommand extends ClusterCommand {
             TortureOutcome.plan(schedule).forEach(terminal::print);
             return ExitCode.OK;
         }
-        return options.areGiven() ? launchAndTorture(topology, schedule) : torture(name(), schedule);
+        return options.choice().areGiven() ? launchAndTorture(topology, schedule) : torture(name(), schedule);
     }
 
     /** The chosen topology, with a random name. */
     private Topology newTopology() {
         if (isGiven("--name")) {
-            options.requireNoneWith("--name");
+            options.choice().requireNoneWith("--name");
         }
         String name =
                 "torture-" + Integer.toHexString(ThreadLocalRandom.current().nextInt(NAMES));
-        return options.temporary(name, context);
+        return options.choice().temporary(name);
     }
 
     private int launchAndTorture(Topology topology, Schedule schedule) {
         warn(Release.warnings(topology));
-        context.buildNonDefaultImages(topology);
+        context.host().buildNonDefaultImages(topology);
         Duration lifetime = ClusterSecrets.DEFAULT_LIFETIME;
         Duration limit = ClusterLauncher.DEFAULT_LIMIT;
         return Launch.onDocker(context, topology, lifetime, limit, Keep.NEVER, typedCommandLine())
@@ -288,7 +290,7 @@ public final class TortureCommand extends ClusterCommand {
     private int run(RunRecord record, Cluster cluster, Schedule schedule) {
         // A cluster that was launched for this run is removed afterwards, so it need not be healed.
         Optional<String> heal =
-                options.areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
+                options.choice().areGiven() ? Optional.empty() : Optional.of("./nonet heal --name " + cluster.name());
         try (TortureRunner runner = new TortureRunner(context, cluster, record, workload, check, heal)) {
             TortureOutcome outcome = runner.run(schedule);
             if (outcome.verdict() == Verdict.FAILED) {
@@ -317,8 +319,8 @@ public final class TortureCommand extends ClusterCommand {
             words.addAll(List.of("--workload", workload.word()));
         }
         words.addAll(schedule);
-        if (options.areGiven()) {
-            words.addAll(options.words(cluster.topology()));
+        if (options.choice().areGiven()) {
+            words.addAll(options.choice().words(cluster.topology()));
         } else if (!nameOption(cluster.name()).isEmpty()) {
             words.addAll(List.of("--name", cluster.name()));
         }

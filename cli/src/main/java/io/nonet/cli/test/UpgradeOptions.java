@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.VersionCheck;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
@@ -115,19 +115,19 @@ final class UpgradeOptions extends CommandOptions {
      * Chooses the versions. One that the user has chosen for an agent stands for whichever of {@code --from} and {@code --to} is missing, so
      * Nonet's own versions count only for an agent without one.
      *
-     * @param chosen the scenario's topology after {@link TopologyOptions#applyTo}
+     * @param chosen the scenario's topology after {@link TopologyChoice#applyTo}
      * @throws picocli.CommandLine.ParameterException if a version is invalid or missing, or both are the same
      * @throws io.nonet.cluster.EnvironmentUnusableException if an upgrade is not supported
      */
-    Upgrades choose(Topology chosen, TopologyOptions options, CliContext context) {
+    Upgrades choose(Topology chosen, TopologyChoice options, CliContext context) {
         Map<Agent, String> older = byAgent("--from", from);
         Map<Agent, String> newer = byAgent("--to", to);
         Set<Agent> upgraded = upgraded(older.keySet(), newer.keySet());
-        boolean choosesAny = Arrays.stream(Agent.values()).anyMatch(agent -> options.chooses(agent, context));
+        boolean choosesAny = Arrays.stream(Agent.values()).anyMatch(agent -> options.chooses(agent));
         Topology before = chosen;
         Map<Agent, String> targets = new EnumMap<>(Agent.class);
         for (Agent agent : Agent.values()) {
-            boolean isChosen = options.chooses(agent, context);
+            boolean isChosen = options.chooses(agent);
             if (upgraded.contains(agent)) {
                 String start = older.containsKey(agent) ? older.get(agent) : onlyVersion(chosen, agent, "--from");
                 String target = newer.containsKey(agent)

@@ -2,12 +2,12 @@ package io.nonet.cli.test;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.UserShell;
 import io.nonet.cli.use.AgentBinaries;
 import io.nonet.cli.use.TargetAgents;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.FileErrors;
+import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.JobCheck.Moment;
 import java.io.File;

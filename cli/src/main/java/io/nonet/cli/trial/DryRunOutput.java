@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.pipeline.internal.host.Host;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.topology.Topology;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 final class DryRunOutput {
     private DryRunOutput() {}
 
-    static List<String> lines(DryRun run, Path workingDirectory) {
+    static List<String> lines(DryRun run, Host host) {
         List<String> lines = new ArrayList<>();
-        lines.add(TryOutput.shown(run.file(), workingDirectory) + ": "
+        lines.add(host.shown(run.file()) + ": "
                 + run.job().map(id -> "job " + id + " ").orElse("") + (run.canRun() ? "can run" : "cannot run")
                 + (run.canRun() && run.substitutes().standIns() ? " with stand-ins" : ""));
         add(
@@ -88,7 +88,7 @@ final class DryRunOutput {
                     .put("why", change.why())
                     .put("lines", change.lines())
                     .put("tried", false)
-                    .setAll(TryOutput.json(change.location())));
+                    .setAll(TrialJson.json(change.location())));
         }
         return json;
     }

@@ -2,8 +2,6 @@ package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.trial.internal.run.Selection;
-import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code nonet try} mends job files. */
@@ -27,7 +25,7 @@ final class FixOptions extends CommandOptions {
     }
 
     /** Refuses what does not go with these options. */
-    void requireUsable(Selection selection, List<Path> files) {
+    void requireUsable(Selection selection, boolean hasOnlyInput) {
         if (write && !fix) {
             throw wrong("--write: expected with --fix, which finds the changes to write");
         }
@@ -41,7 +39,7 @@ final class FixOptions extends CommandOptions {
             throw wrong("--fix: expected without --save-topology, since a change may need another cluster;"
                     + " save it once the file is mended");
         }
-        if (write && files.stream().allMatch(JobPaths.INPUT::equals)) {
+        if (write && hasOnlyInput) {
             throw wrong("--write: expected a job file, found only standard input; save the job to a file first");
         }
     }

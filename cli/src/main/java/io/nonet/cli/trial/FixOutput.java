@@ -4,25 +4,29 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.trial.FixResult.Decision;
-import io.nonet.cli.trial.FixResult.Fate;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
-import java.nio.file.Path;
+import io.nonet.trial.internal.fix.FoundChanges;
+import io.nonet.trial.internal.fix.FoundChanges.Decision;
+import io.nonet.trial.internal.fix.FoundChanges.Fate;
+import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
  * The result of {@code --fix} without its diff, as text and as JSON.
  *
  * @param files the names of the job files, as the results of a trial have them
+ * @param shown such a name for the user
  */
-record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path workingDirectory) {
+record FixOutput(
+        TrialOutcome before, FoundChanges found, List<String> files, UnaryOperator<String> shown, boolean isVerbose) {
     /** The trial of the files with all that was kept. */
     TrialOutcome last() {
         return found.after().orElse(before);
@@ -33,7 +37,7 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
         List<String> lines = new ArrayList<>();
         found.after().ifPresent(after -> {
             lines.addAll(List.of("", "With the changes:"));
-            lines.addAll(TryOutput.lines(after.result(), after.setting(), workingDirectory));
+            lines.addAll(new TrialText(after, shown, isVerbose).lines());
             after.page().ifPresent(page -> lines.add("report: " + page));
         });
         lines.addAll(decisions("Kept:", Fate.KEPT));
@@ -41,7 +45,7 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
         lines.addAll(decisions("Not tried; change these yourself:", Fate.NOT_TRIED));
         if (!unmended().isEmpty()) {
             lines.addAll(List.of("", "No line that Nonet knows mends this:"));
-            unmended().forEach(sentence -> lines.addAll(TryOutput.wrap(sentence)));
+            unmended().forEach(sentence -> lines.addAll(Paragraphs.wrap(sentence)));
         }
         return lines;
     }
@@ -52,13 +56,13 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
             Advice advice = one.change().advice();
             lines.addAll(lines.isEmpty() ? List.of("", heading) : List.of(""));
             String subject = advice.stanza() + " in "
-                    + TryOutput.shown(files.get(one.change().file()), workingDirectory) + ": ";
+                    + shown.apply(files.get(one.change().file())) + ": ";
             if (fate == Fate.KEPT) {
                 // It may tell of more to do, such as a volume on a client.
-                lines.addAll(TryOutput.wrap(subject + advice.why()));
-                lines.addAll(TryOutput.wrap(one.reason()));
+                lines.addAll(Paragraphs.wrap(subject + advice.why()));
+                lines.addAll(Paragraphs.wrap(one.reason()));
             } else {
-                lines.addAll(TryOutput.wrap(subject + one.reason()));
+                lines.addAll(Paragraphs.wrap(subject + one.reason()));
                 advice.lines().lines().forEach(line -> lines.add("    " + line));
             }
         }
@@ -132,12 +136,8 @@ record FixOutput(TrialOutcome before, FixResult found, List<String> files, Path 
                     .put("reason", one.reason());
         }
         unmended().forEach(json.putArray("notMended")::add);
-        json.set("before", json(job, before));
-        json.set("after", found.after().map(after -> json(job, after)).orElse(null));
+        json.set("before", TrialJson.of(job, before));
+        json.set("after", found.after().map(after -> TrialJson.of(job, after)).orElse(null));
         return json;
-    }
-
-    static ObjectNode json(String job, TrialOutcome trial) {
-        return TryOutput.json(job, trial.result(), trial.setting(), trial.page());
     }
 }

@@ -3,19 +3,22 @@ package io.nonet.cli.trial;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cli.command.CliCommand;
-import io.nonet.cli.command.DefaultTopologyFile;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.command.InputFile.WrongFileException;
-import io.nonet.cli.repository.FirstFile;
-import io.nonet.cli.repository.FirstFile.Examined;
-import io.nonet.cli.repository.JobsSchema;
-import io.nonet.cli.test.JobCluster;
+import io.nonet.cli.trial.FirstFile.Examined;
 import io.nonet.cluster.Parallel;
-import io.nonet.docker.LoneMachine;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
-import io.nonet.scenarios.fit.ClusterFit;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.read.JobPaths;
+import io.nonet.pipeline.internal.repository.JobsSchema;
+import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -56,13 +59,13 @@ public final class InitCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        String schema = JobsSchema.of(Repository.keys(context));
+        String schema = JobsSchema.of(TrialKeys.IN_FILE);
         if (onlySchema) {
             terminal.printRaw(schema.stripTrailing());
             return ExitCode.OK;
         }
         Path folder = context.workingDirectory();
-        DefaultTopologyFile.in(folder).stream().findFirst().ifPresent(existing -> {
+        TopologyChoice.defaultFiles(folder).stream().findFirst().ifPresent(existing -> {
             throw new WrongFileException(
                     existing.getFileName() + " exists, and nonet init replaces no file."
                             + "\n  What to do: add jobs to it, as docs/repository.md shows. Or rename it, run this again, and copy its keys into the new one.");
@@ -86,26 +89,25 @@ public final class InitCommand extends CliCommand {
     }
 
     private List<Examined> examine(List<Path> paths) {
-        Topology base = Topology.nineNodes();
+        Host host = context.host();
+        Settings ignoringFiles = Settings.NONE.with(TopologyKeys.NO_CONFIG, "true");
+        JobCluster cluster = new JobCluster(host, ignoringFiles, new TopologyChoice(host, ignoringFiles));
+        Topology base = cluster.choice().topology();
         Topology offline = base.toBuilder().offline(true).build();
-        String architecture = JobCluster.architecture(context, base);
         Map<Path, Examined> examined = new ConcurrentHashMap<>();
-        try (LoneMachine lone = JobCluster.start(context, base)) {
-            Parallel.forEach(DryRunner.AT_ONCE, paths, path -> {
-                String name =
-                        context.workingDirectory().relativize(path.normalize()).toString();
+        try (Parser parser = new Parser(host, base)) {
+            Parallel.forEach(Parser.AT_ONCE, paths, path -> {
+                String name = host.folder().relativize(path.normalize()).toString();
                 try {
-                    JobFile file = RepositoryJob.read(path, name);
+                    JobFile file = JobPaths.read(path, name);
+                    JobFile withStandIns = file.withNeeds(JobNeeds.NONE.withStandIns());
                     examined.put(
                             path,
                             new Examined(
                                     name,
-                                    DryRun.of(file, lone.machine(), base, ClusterFit.from(base, architecture)::fit),
-                                    DryRun.of(
-                                            file.withNeeds(JobNeeds.NONE.withStandIns()),
-                                            lone.machine(),
-                                            offline,
-                                            ClusterFit.from(offline, architecture)::fit)));
+                                    parser.examine(List.of(file), base, cluster).get(0),
+                                    parser.examine(List.of(withStandIns), offline, cluster)
+                                            .get(0)));
                 } catch (JobFileException e) {
                     DryRun refused = DryRun.refused(name, Story.reason(e));
                     examined.put(path, new Examined(name, refused, refused));

@@ -2,11 +2,17 @@ package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.repository.ChangedJobs;
-import io.nonet.cli.repository.Changes;
-import io.nonet.cli.repository.JobEntry;
-import io.nonet.cli.repository.JobsFile;
-import io.nonet.cli.repository.Shard;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.ChangedJobs;
+import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.repository.Shard;
+import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,24 +33,14 @@ final class JobChoice extends CommandOptions {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            converter = Shard.Converter.class,
             description = "Take only this part of the jobs, such as 2/4 on the second of four machines.")
-    private @Nullable Shard shard;
+    private @Nullable String shard;
 
     @Option(
             names = "--render",
             description =
                     "With --dry-run: run the render commands of nonet.yaml on this computer. A trial always does.")
     private boolean renders;
-
-    /**
-     * The jobs to try.
-     *
-     * @param changes those of {@code --changed}, else those that are not committed; empty outside of Git
-     * @param notes why other jobs are left out
-     * @param renders whether render commands run
-     */
-    record Chosen(List<JobEntry> jobs, Optional<Changes> changes, List<String> notes, boolean renders) {}
 
     /** Refuses them, since the command line names files. */
     void requireNone() {
@@ -56,13 +52,25 @@ final class JobChoice extends CommandOptions {
                 });
     }
 
-    /** @param names of jobs; none for all */
-    Chosen choose(Repository repository, List<String> names, boolean isDryRun) {
-        repository.requireValid();
-        JobsFile file = repository.file;
+    /**
+     * The jobs to try.
+     *
+     * @param given the settings of the command line
+     * @param names of jobs; none for all
+     */
+    Repository choose(
+            JobsFile file,
+            Settings given,
+            TopologyChoice topology,
+            Frontend frontend,
+            List<String> names,
+            boolean isDryRun) {
+        Host host = context().host().in(file.folder());
+        var unused = topology.inFile();
+        Repository.requireValid(file, new RequestReader(host, frontend));
         List<JobEntry> jobs = file.jobs().stream()
                 .filter(job -> names.isEmpty() || names.contains(job.name()))
-                .map(job -> job.with(repository.given))
+                .map(job -> job.with(given.all()))
                 .toList();
         List<String> notes = new ArrayList<>();
         Optional<Changes> changes = revision == null
@@ -84,9 +92,14 @@ final class JobChoice extends CommandOptions {
         }
         if (shard != null) {
             int all = jobs.size();
-            jobs = shard.of(jobs);
+            jobs = Shard.parse(shard)
+                    .orElseThrow(() -> wrong(
+                            "--shard: expected the number of this machine, counted from 1, and the number of all, such as 2/4, found '"
+                                    + shard + "'"))
+                    .of(jobs);
             notes.add("Shard " + shard + " has " + jobs.size() + " of " + HumanText.count(all, "job") + ".");
         }
-        return new Chosen(jobs, changes, notes, renders || !isDryRun);
+        return new Repository(
+                host, frontend, file, topology, given, jobs, changes, notes, isDryRun, renders || !isDryRun);
     }
 }

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.DefaultTopologyFile;
-import io.nonet.cli.repository.JobSearch;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.reports.machine.RepositoryJunitXml;
 import io.nonet.reports.machine.RepositoryMarkdown;
 import io.nonet.reports.machine.Sarif;
@@ -72,7 +72,7 @@ final class ReportFiles extends CommandOptions {
                 throw wrong(one.option() + ": expected a file of its own, found " + file + " again");
             }
             if (JobSearch.isJobFile(file, true)
-                    || DefaultTopologyFile.in(file.resolveSibling("")).contains(file)) {
+                    || TopologyChoice.defaultFiles(file.resolveSibling("")).contains(file)) {
                 throw wrong(one.option() + ": expected the file to write, found " + file + ", which is an input");
             }
             Path existing = Stream.iterate(file, Objects::nonNull, Path::getParent)

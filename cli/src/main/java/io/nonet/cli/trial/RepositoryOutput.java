@@ -3,24 +3,31 @@ package io.nonet.cli.trial;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
-import io.nonet.cli.repository.Accepted;
-import io.nonet.cli.repository.FindingText;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.reports.model.JobFinding;
+import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
+import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +36,7 @@ import java.util.stream.Stream;
  *
  * @param file the name of that file
  */
-record RepositoryOutput(RepositoryReport report, RepositoryResults results, String file) {
+record RepositoryOutput(RepositoryReport report, JobResults results, String file) {
     private static final int MOST_GAPS = 3;
     private static final int MOST_NAMES = 3;
     private static final Path HERE = Path.of("").toAbsolutePath();
@@ -47,10 +54,10 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
             lines.addAll(table.lines());
         }
         report.jobs().forEach(job -> lines.addAll(findings(job)));
-        lines.addAll(TryOutput.list(
+        lines.addAll(Paragraphs.list(
                 "Accepted:",
                 report.jobs().stream().flatMap(RepositoryOutput::accepted).toList()));
-        lines.addAll(TryOutput.list("Not checked:", notChecked()));
+        lines.addAll(Paragraphs.list("Not checked:", notChecked()));
         page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
         return lines;
     }
@@ -63,14 +70,30 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
             return List.of();
         }
         List<String> lines = new ArrayList<>(List.of("", "Job " + VisibleText.of(job.name()) + ": " + job.result()));
+        // Findings of one disturbance have the same causes.
+        Set<String> told = new HashSet<>();
         for (JobFinding finding : shown) {
             lines.add("  " + VisibleText.of(shown(finding.place())) + ": " + finding.title());
-            finding.text().lines().filter(line -> !line.isBlank()).forEach(line -> lines.addAll(indented(line)));
+            List<String> text =
+                    finding.text().lines().filter(line -> !line.isBlank()).toList();
+            for (int i = 0; i < text.size(); i++) {
+                if (told.add(text.get(i)) || i == 0 || !finding.isOfDisturbance()) {
+                    lines.addAll(Paragraphs.wrap(text.get(i), 4));
+                }
+            }
+            if (finding.kind() == Kind.FAILURE
+                    && finding.isOfDisturbance()
+                    && finding.advice().isEmpty()
+                    && told.add(finding.id())) {
+                FindingType.of(finding.id())
+                        .ifPresent(type ->
+                                lines.addAll(Paragraphs.wrap("What to do: " + FindingType.plain(type.remedy()), 4)));
+            }
         }
         for (Advice change :
                 shown.stream().flatMap(one -> one.advice().stream()).distinct().toList()) {
             lines.add("");
-            lines.addAll(TryOutput.wrap("Change " + change.stanza() + ": " + change.why()));
+            lines.addAll(Paragraphs.wrap("Change " + change.stanza() + ": " + change.why()));
             change.lines().lines().forEach(line -> lines.add("    " + line));
         }
         List<String> entries = toAccept(shown);
@@ -81,12 +104,8 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
         return lines;
     }
 
-    private static List<String> indented(String line) {
-        return TryOutput.wrap(line).stream().map("  "::concat).toList();
-    }
-
     private String shown(Place place) {
-        return HERE.relativize(results.root.resolve(place.file())) + ":" + place.line();
+        return HERE.relativize(results.root().resolve(place.file())) + ":" + place.line();
     }
 
     /** Entries that accept these findings, and as few others as can be. Each leaves its reason to the user. */
@@ -152,6 +171,21 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
                         .toList();
     }
 
+    int exitCode() {
+        if (report.status() != Status.INCONCLUSIVE) {
+            return report.status() == Status.FAILED ? ExitCode.FAILED : ExitCode.OK;
+        }
+        if (report.jobs().stream()
+                .flatMap(job -> results.trialOf(job.name()).stream())
+                .anyMatch(trial -> trial.end() == End.CRASHED)) {
+            return ExitCode.INTERNAL;
+        }
+        boolean isUnsupported = report.jobs().stream()
+                .flatMap(job -> job.findings().stream())
+                .anyMatch(one -> one.isOpen() && one.id().equals(FindingType.UNSUPPORTED.id()));
+        return isUnsupported ? ExitCode.UNUSABLE : ExitCode.INCONCLUSIVE;
+    }
+
     /** {@code docs/repository.md} lists the fields. */
     ObjectNode json(Optional<Path> page) {
         ObjectNode json = JsonNodeFactory.instance
@@ -180,9 +214,9 @@ record RepositoryOutput(RepositoryReport report, RepositoryResults results, Stri
         Stream.concat(job.whyNotTried().stream(), job.notChecked().stream()).forEach(json.putArray("notChecked")::add);
         json.set(
                 "trial",
-                results.trialOf(job)
-                        .map(trial -> TryOutput.json(job.name(), trial.result(), trial.setting(), trial.page()))
+                results.trialOf(job.name())
+                        .map(trial -> TrialJson.of(job.name(), trial))
                         .orElse(null));
-        json.set("dryRun", results.dryRunsOf(job).map(DryRunOutput::json).orElse(null));
+        json.set("dryRun", results.dryRunsOf(job.name()).map(DryRunOutput::json).orElse(null));
     }
 }

@@ -2,17 +2,21 @@ package io.nonet.cli.trial;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.nonet.cli.command.StepPrinter;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.test.RunProgress;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.VisibleText;
+import io.nonet.pipeline.internal.host.StepPrinter;
+import io.nonet.pipeline.internal.host.TrialDisplay;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.round.Phrases;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,13 +34,16 @@ import java.util.stream.Collectors;
 
 /**
  * Shows how far each disturbance is. A live terminal has a line for each, with what it waits for and then its result. Others get a line when
- * one begins and when it ends, and a sign of life. Thread-safe.
+ * one begins and when it ends, and a sign of life. With {@code --verbose} it shows each step instead. Thread-safe.
  */
-final class TrialProgress {
+final class TrialProgress implements TrialDisplay {
     /** In place of the disturbances, if there are none. */
     private static final String START = "start";
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+    /** The run file has the whole text of a wait. */
+    private static final int LONGEST_LINE = 110;
+
     private static final String GREEN = "\u001b[32m";
     private static final String RED = "\u001b[31m";
     private static final String DIM = "\u001b[2m";
@@ -46,14 +53,19 @@ final class TrialProgress {
     private final Clock clock;
     private final Instant began;
     private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final RunProgress everyStep;
+    private final boolean hasSeveralClusters;
+    private int followed;
     private Instant lastSaid;
     private boolean hasEnded;
 
     /** @param lane the cluster that works on it now; empty before and after */
-    private record Row(String text, String colour, Optional<Lane> lane) {}
+    private record Row(String text, String colour, Optional<Steps> lane) {}
 
-    TrialProgress(Terminal terminal, Clock clock, List<Disturbance> disturbances, boolean isShown) {
-        this.hasEnded = !isShown;
+    TrialProgress(Terminal terminal, Clock clock, List<Disturbance> disturbances, boolean isVerbose, int clusters) {
+        this.hasEnded = isVerbose;
+        this.hasSeveralClusters = clusters > 1;
+        this.everyStep = new RunProgress(isVerbose ? terminal : Terminal.silent());
         this.terminal = terminal;
         this.clock = clock;
         this.began = clock.instant();
@@ -65,15 +77,19 @@ final class TrialProgress {
         return new Row("queued", DIM, Optional.empty());
     }
 
-    /** That of a cluster. Its launch and the start of the jobs show in the line of its first disturbance. */
-    synchronized Lane lane(List<Disturbance> share) {
-        Lane lane = new Lane();
+    /** The launch of the cluster and the start of the jobs show in the line of its first disturbance. */
+    @Override
+    public synchronized Lane follow(Timeline timeline, List<Disturbance> share) {
+        Steps lane = new Steps();
+        followed++;
+        timeline.addListener(hasSeveralClusters ? everyStep.labelled("[" + followed + "] ") : everyStep);
+        timeline.addListener(lane);
         lane.workOn(List.of(share.stream().map(Disturbance::label).findFirst().orElse(START)));
         return lane;
     }
 
     /** Follows the steps of one cluster. */
-    final class Lane implements ObservationListener {
+    private final class Steps implements Lane, ObservationListener {
         private final Deque<String> steps = new ArrayDeque<>();
         private String doing = "launch a cluster";
 
@@ -95,7 +111,8 @@ final class TrialProgress {
             }
         }
 
-        void begins(List<Disturbance> round) {
+        @Override
+        public void begins(List<Disturbance> round) {
             List<String> labels = round.stream().map(Disturbance::label).toList();
             synchronized (TrialProgress.this) {
                 workOn(labels);
@@ -103,7 +120,8 @@ final class TrialProgress {
             }
         }
 
-        void ends() {
+        @Override
+        public void ends() {
             synchronized (TrialProgress.this) {
                 workOn(List.of());
             }
@@ -115,8 +133,8 @@ final class TrialProgress {
         }
     }
 
-    /** @param results one for each job */
-    void tried(Disturbance disturbance, List<JobTried> results) {
+    @Override
+    public void tried(Disturbance disturbance, List<JobTried> results) {
         JobTried all = Survival.together(results);
         set(
                 disturbance,
@@ -124,7 +142,8 @@ final class TrialProgress {
                 Survival.survived(all) ? GREEN : all.verdict() == Verdict.FAILED ? RED : "");
     }
 
-    void passesOver(Disturbance disturbance, String why) {
+    @Override
+    public void passesOver(Disturbance disturbance, String why) {
         set(disturbance, why, DIM);
     }
 
@@ -133,8 +152,8 @@ final class TrialProgress {
         say(disturbance.label() + ": " + text);
     }
 
-    /** Call it several times a second. */
-    synchronized void tick() {
+    @Override
+    public synchronized void tick() {
         if (terminal.live() && !hasEnded) {
             terminal.show(board(Terminal.columns(), Terminal.rows()));
         } else if (Duration.between(lastSaid, clock.instant()).compareTo(LONGEST_SILENCE) >= 0) {
@@ -173,8 +192,10 @@ final class TrialProgress {
         return lines;
     }
 
-    /** Shows nothing more. The lines make room for the result, unless that goes elsewhere. Safe to repeat. */
-    synchronized void end() {
+    /** The lines make room for the result, unless that goes elsewhere. */
+    @Override
+    public synchronized void end() {
+        everyStep.silence();
         tick();
         if (Terminal.printsToTerminal()) {
             terminal.show(List.of());
@@ -185,7 +206,8 @@ final class TrialProgress {
 
     private void say(String text) {
         if (!terminal.live() && !hasEnded) {
-            terminal.say(String.format(Locale.ROOT, "%4d s  %s", seconds(), text));
+            terminal.say(String.format(
+                    Locale.ROOT, "%4d s  %s", seconds(), Phrases.shortened(text.replace('\n', ' '), LONGEST_LINE)));
             lastSaid = clock.instant();
         }
     }

@@ -3,20 +3,38 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
-import io.nonet.cli.command.InputFile.WrongFileException;
+import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.test.RunProgress;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
+import io.nonet.pipeline.internal.Pipeline;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.findings.Pages;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.read.JobList;
+import io.nonet.pipeline.internal.read.JobPaths;
+import io.nonet.pipeline.internal.read.LooseFiles;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.request.RequestReader;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.reports.model.RepositoryReport;
 import io.nonet.scenarios.trial.DryRun;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.topology.Topology;
-import io.nonet.trial.internal.run.Selection;
+import io.nonet.trial.internal.run.TrialOutcome;
+import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +71,7 @@ public final class TryCommand extends CliCommand {
                     "A job file: HCL as for nomad job run, or JSON as nomad job inspect prints it; - reads standard input. Several files, or a folder with some, run together. Or the names of jobs in nonet.yaml. Default: all of those.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--verbose", description = "Print each step and each wait.")
+    @Option(names = "--verbose", description = "Print each step and each wait, and all notes of the result.")
     private boolean verbose;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -75,7 +93,10 @@ public final class TryCommand extends CliCommand {
     private final ReportFiles reports = new ReportFiles();
 
     @Mixin
-    final JobOptions job = new JobOptions();
+    final KeyOptions job = new KeyOptions(Stream.concat(
+                    TrialKeys.IN_FILE.stream(),
+                    Stream.of(ClusterChoice.CLUSTER, JobCluster.SAVE_TOPOLOGY, TopologyKeys.NO_CONFIG))
+            .toList());
 
     @Override
     protected void arrangeHelp(CommandLine line) {
@@ -104,45 +125,64 @@ public final class TryCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        Optional<Repository> repository = repository();
-        if (arguments.isEmpty() && repository.isEmpty()) {
+        RunProgress.logNoFailures();
+        Settings given = job.settings();
+        TopologyChoice topology = new TopologyChoice(context.host(), given);
+        JobArguments named = new JobArguments(context.workingDirectory(), arguments);
+        Optional<JobsFile> file = jobsFile(topology, named);
+        if (dryRun && given.has(ClusterChoice.CLUSTER)) {
+            throw wrong(
+                    "--dry-run: expected without --cluster, since it uses none; give its topology file with --config");
+        }
+        if (file.filter(named::areJobsOf).isPresent()) {
+            return tryJobs(file.orElseThrow(), given, topology);
+        }
+        if (arguments.isEmpty()) {
             // It may have a typing error in the key jobs.
-            var unused = job.cluster.inFile(context);
+            var unused = topology.inFile();
+            throw wrong("expected a job file, or a nonet.yaml with jobs in this folder. ./nonet init writes one");
         }
-        if (arguments.isEmpty()
-                || repository.filter(found -> found.hasAll(arguments)).isPresent()) {
-            return tryJobs(repository.orElseThrow(() ->
-                    wrong("expected a job file, or a nonet.yaml with jobs in this folder. ./nonet init writes one")));
-        }
-        repository.ifPresent(found -> found.requireFiles(arguments));
-        choice.requireNone();
-        List<Path> files = arguments.stream().map(this::path).toList();
-        repository.ifPresent(found -> found.tellOfNames(files));
-        Selection selection = job.selection(dryRun);
-        fix.requireUsable(selection, files);
-        reports.requireUsable(context, fix.isAsked());
-        if (dryRun) {
-            return dryRun(files);
-        }
-        // Reads all files, to find errors before a cluster is launched.
-        List<Path> paths = JobPaths.expand(context.workingDirectory(), files);
-        List<JobFile> jobs = paths.stream()
-                .map(file -> job.settings.applyTo(JobPaths.read(context.workingDirectory(), file)))
-                .toList();
-        FilesTrial trial = new FilesTrial(context, job, files, verbose);
-        return fix.isAsked() ? trial.fix(jobs, fix.writes(), json) : finish(trial, jobs);
+        file.ifPresent(listed -> requireFiles(named, listed));
+        return tryFiles(given, topology);
     }
 
     /** Files on the command line do not depend on the jobs in {@code nonet.yaml}. */
-    private Optional<Repository> repository() {
+    private Optional<JobsFile> jobsFile(TopologyChoice topology, JobArguments named) {
         try {
-            return Repository.find(context, job);
+            return Repository.find(context.host(), topology);
         } catch (WrongFileException e) {
-            if (arguments.isEmpty() || !arguments.stream().allMatch(argument -> Repository.isFile(context, argument))) {
+            if (!named.areFiles()) {
                 throw e;
             }
             warn(List.of(Story.reason(e)));
             return Optional.empty();
+        }
+    }
+
+    private void requireFiles(JobArguments named, JobsFile file) {
+        named.problem(file).ifPresent(problem -> {
+            throw wrong(problem);
+        });
+        named.jobOfAFile(file)
+                .ifPresent(name -> terminal.say("nonet: a file runs without its settings in " + file.name()
+                        + "; for those, name its job: ./nonet try " + HumanText.commandLine(List.of(name))));
+    }
+
+    private int tryFiles(Settings given, TopologyChoice topology) {
+        choice.requireNone();
+        List<Path> files = arguments.stream().map(this::path).toList();
+        if (dryRun && given.has(TrialKeys.FROM)) {
+            throw wrong("--from: expected without --dry-run, which deploys nothing over it");
+        }
+        fix.requireUsable(RequestReader.selection(given), files.stream().allMatch(JobPaths.INPUT::equals));
+        reports.requireUsable(context, fix.isAsked());
+        Frontend frontend = new TerminalFrontend(context, verbose);
+        LooseFiles list = new LooseFiles(context.host(), frontend, given, topology, files, dryRun);
+        try (Pipeline pipeline = new Pipeline(list, frontend)) {
+            if (fix.isAsked()) {
+                return fix(pipeline, list);
+            }
+            return dryRun ? finishDryRun(pipeline.examineAll(), list) : finish(pipeline.tryOne(this::tell), list);
         }
     }
 
@@ -154,74 +194,94 @@ public final class TryCommand extends CliCommand {
         }
     }
 
-    private int tryJobs(Repository repository) {
-        job.requireValidAlone(context);
-        if (job.jobCluster.saves()) {
+    private int tryJobs(JobsFile file, Settings given, TopologyChoice topology) {
+        Frontend frontend = new TerminalFrontend(context.in(file.folder()), verbose);
+        new RequestReader(context.host(), frontend).requireValid(given);
+        if (given.has(JobCluster.SAVE_TOPOLOGY)) {
             throw wrong(
                     "--save-topology: expected with a job file, since each job of nonet.yaml has a cluster of its own");
         }
-        requireNoClusterInDryRun();
         reports.requireUsable(context, fix.isAsked());
-        JobChoice.Chosen chosen = choice.choose(repository, arguments, dryRun);
-        if (!fix.isAsked() && !fix.writes()) {
-            return new RepositoryRunner(repository, chosen, dryRun, verbose).run(reports, json);
+        Repository list =
+                choice.choose(file, given.without(List.of(TopologyKeys.CONFIG)), topology, frontend, arguments, dryRun);
+        try (Pipeline pipeline = new Pipeline(list, frontend)) {
+            if (fix.isAsked() || fix.writes()) {
+                if (arguments.size() != 1 || list.jobs().size() != 1) {
+                    throw wrong("--fix: expected with a job file, or with the name of one job in nonet.yaml");
+                }
+                fix.requireUsable(
+                        RequestReader.selection(
+                                RequestReader.atDepth(list.jobs().get(0).settings(), dryRun)),
+                        false);
+                return fix(pipeline, list);
+            }
+            terminal.say((dryRun ? "Examining " : "Trying ")
+                    + HumanText.count(list.jobs().size(), "job") + " of " + file.name());
+            return finishJobs(dryRun ? pipeline.examineAll() : pipeline.tryAll(), list);
         }
-        if (arguments.size() != 1 || chosen.jobs().size() != 1) {
-            throw wrong("--fix: expected with a job file, or with the name of one job in nonet.yaml");
-        }
-        RepositoryJob one = new RepositoryJob(repository, chosen.jobs().get(0), dryRun);
-        fix.requireUsable(one.options.selection(dryRun), one.entry.files());
-        return new FilesTrial(repository.context, one.options, one.entry.files(), verbose)
-                .fix(one.readFiles(), fix.writes(), json);
     }
 
-    private void requireNoClusterInDryRun() {
-        if (dryRun && job.settings.cluster().isPresent()) {
-            throw wrong(
-                    "--dry-run: expected without --cluster, since it uses none; give its topology file with --config");
-        }
+    private int fix(Pipeline pipeline, JobList list) {
+        Optional<String> jsonName = json ? Optional.of(arguments.get(0)) : Optional.empty();
+        return new FixRunner(context, list.host().folder(), fix.writes(), verbose, jsonName).run(pipeline.mendOne());
     }
 
-    private int dryRun(List<Path> files) {
-        requireNoClusterInDryRun();
-        Topology base = new JobTrial(context, job).topology();
-        context.buildNonDefaultImages(base);
-        List<DryRun> runs = new DryRunner(context, job).run(files, base, json);
-        reports.write(context, () -> JobFindings.ofFiles(context, runs));
+    private int finishJobs(JobResults results, Repository list) {
+        RepositoryReport report = results.report();
+        Optional<Path> page = dryRun || report.jobs().isEmpty() ? Optional.empty() : Pages.ofJobs(list.host(), report);
+        RepositoryOutput output =
+                new RepositoryOutput(report, results, list.file().name());
+        if (json) {
+            terminal.print(output.json(page).toPrettyString());
+        } else {
+            output.lines(page).forEach(terminal::print);
+        }
+        reports.write(context, () -> report);
+        return output.exitCode();
+    }
+
+    private int finishDryRun(JobResults results, LooseFiles list) {
+        List<DryRun> runs = list.jobs().stream()
+                .flatMap(entry -> results.dryRunsOf(entry.name()).orElseThrow().stream())
+                .toList();
+        JobCluster fitting = list.cluster().fitting();
+        if (fitting.choice().leavesClientsOpen()) {
+            runs.get(0)
+                    .cluster()
+                    .ifPresent(fitted ->
+                            fitting.save(fitted.topology(), runs.get(0).file()));
+        }
+        if (json) {
+            terminal.print(DryRunOutput.json(runs).toPrettyString());
+        } else {
+            runs.forEach(run -> DryRunOutput.lines(run, context.host()).forEach(terminal::print));
+            terminal.print(DryRunOutput.summary(runs));
+        }
+        reports.write(context, results::report);
         return runs.stream().allMatch(DryRun::canRun) ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private int finish(FilesTrial trial, List<JobFile> jobs) {
-        Instant began = context.clock().instant();
-        TrialOutcome outcome = trial.run(jobs, this::tell);
+    private int finish(JobResults results, LooseFiles list) {
+        TrialOutcome outcome = results.trialOf(list.jobs().get(0).name()).orElseThrow();
         if (json) {
-            terminal.print(TryOutput.json(arguments.get(0), outcome.result(), outcome.setting(), outcome.page())
-                    .toPrettyString());
-        } else if (outcome.exitCode() != ExitCode.USAGE) {
+            terminal.print(TrialJson.of(arguments.get(0), outcome).toPrettyString());
+        } else if (outcome.end() != End.REFUSED) {
             outcome.page().ifPresent(path -> terminal.print("report: " + path));
         }
-        reports.write(
-                context,
-                () -> JobFindings.ofFiles(
-                        context,
-                        arguments.get(0),
-                        jobs,
-                        outcome,
-                        Duration.between(began, context.clock().instant())));
-        return outcome.exitCode();
+        reports.write(context, results::report);
+        return ExitCode.of(outcome);
     }
 
     /** Prints what a person waits for. */
     private void tell(TrialOutcome trial) {
         warn(trial.result().warnings());
-        if (trial.exitCode() == ExitCode.USAGE) {
+        if (trial.end() == End.REFUSED) {
             terminal.say("nonet: " + trial.result().reason());
         } else if (!json) {
             if (Terminal.printsToTerminal()) {
                 terminal.print("");
             }
-            TryOutput.lines(trial.result(), trial.setting(), context.workingDirectory())
-                    .forEach(terminal::print);
+            new TrialText(trial, context.host()::shown, verbose).lines().forEach(terminal::print);
         }
     }
 }

@@ -1,13 +1,14 @@
 package io.nonet.cli.use;
 
 import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.StepPrinter;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.internal.ImageName;
 import io.nonet.jobs.internal.image.ClusterImages;
 import io.nonet.jobs.internal.image.MissingImageException;
+import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import java.util.ArrayList;

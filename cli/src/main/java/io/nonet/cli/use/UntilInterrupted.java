@@ -1,6 +1,6 @@
 package io.nonet.cli.use;
 
-import io.nonet.cli.command.InterruptHandler;
+import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
+import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
 
 class TopologyOptionsTest {
     private static final String TEAM = "name: team\nnomad-clients: 2\nversions:\n  consul: 1.21.4\n  nomad: 1.10.5\n";
@@ -39,7 +39,7 @@ class TopologyOptionsTest {
         final TopologyOptions options = new TopologyOptions();
 
         Topology topology() {
-            return options.topology(context);
+            return options.choice().topology();
         }
 
         String cluster() {
@@ -111,7 +111,7 @@ class TopologyOptionsTest {
         assertThat(command("--no-config").cluster()).isEqualTo("nonet");
         assertThat(terminal.said()).isEmpty();
         assertThatThrownBy(command("--no-config", "--config", "other.yaml")::topology)
-                .isInstanceOf(ParameterException.class);
+                .isInstanceOf(WrongSettingException.class);
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class TopologyOptionsTest {
         List<String> words = new ArrayList<>(List.of("--nomad", "nomad-client=1.9.7"));
         AnyCommand first = command(words.toArray(String[]::new));
         Topology launched = first.topology();
-        words.addAll(first.options.untypedWords(launched));
+        words.addAll(first.options.choice().untypedWords(launched));
         write("nonet.yaml", TEAM.replace("1.10.5", "1.11.3").replace("1.21.4", "1.22.1"));
 
         assertThat(command(words.toArray(String[]::new)).topology()).isEqualTo(launched);

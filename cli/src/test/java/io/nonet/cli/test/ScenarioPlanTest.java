@@ -10,6 +10,8 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioCommand.ShippedScenarios;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
@@ -148,7 +150,8 @@ class ScenarioPlanTest {
     void refusesOptionsThatNameNoPairOfVersions(String options) throws IOException {
         write(PINNED);
 
-        assertThatThrownBy(() -> plan("half-upgraded", options)).isInstanceOf(ParameterException.class);
+        assertThatThrownBy(() -> plan("half-upgraded", options))
+                .isInstanceOfAny(ParameterException.class, WrongSettingException.class);
     }
 
     @ParameterizedTest
@@ -236,6 +239,11 @@ class ScenarioPlanTest {
         CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
             throw new AssertionError("a plan needs no engine");
         });
-        return ScenarioPlan.of(SHIPPED.named(scenario).orElseThrow(), options.topology, options.upgrade, true, context);
+        return ScenarioPlan.of(
+                SHIPPED.named(scenario).orElseThrow(),
+                new TopologyChoice(context.host(), options.topology.settings()),
+                options.upgrade,
+                true,
+                context);
     }
 }

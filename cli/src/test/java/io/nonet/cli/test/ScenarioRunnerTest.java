@@ -9,6 +9,7 @@ import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class ScenarioRunnerTest {
         Files.writeString(run.resolve("run.json"), "not a run");
         ScenarioOutcomes outcomes = new ScenarioOutcomes(
                 List.of(new TestOutcome("some-name", "test", Duration.ZERO, ExitCode.FAILED, Optional.of(run))));
-        assertThat(ScenarioRunner.report(runner().context(), "a title", outcomes.folders()))
+        assertThat(Pages.ofRuns(runner().context().host(), "a title", outcomes.folders()))
                 .contains(folder.resolve("runs/index.html"));
         assertThat(folder.resolve("runs/index.html")).content().contains("some-test");
     }

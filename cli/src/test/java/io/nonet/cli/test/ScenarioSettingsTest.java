@@ -55,7 +55,7 @@ class ScenarioSettingsTest {
         assertThat(System.getProperty("nonet.job.var-file.00")).isEqualTo("/b.hcl");
         assertThat(System.getProperty("nonet.job.key.shop/level")).isEqualTo("secret");
         assertThat(System.getProperty("nonet.repeat.own-job"))
-                .contains("--job /web.nomad --var-file /b.hcl --var-file /a.hcl", "password=…", "shop/level=…")
+                .contains("--job /web.nomad", "--var-file /b.hcl --var-file /a.hcl", "password=…", "shop/level=…")
                 .doesNotContain("secret");
     }
 

@@ -2,6 +2,7 @@ package io.nonet.cli.trial;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,11 +18,20 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.Pipeline;
+import io.nonet.pipeline.internal.Pipeline.Mending;
+import io.nonet.pipeline.internal.fix.FixedFiles;
+import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.fix.Fix;
+import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.run.Selection;
+import io.nonet.trial.internal.run.TrialOutcome;
+import io.nonet.trial.internal.run.TrialOutcome.End;
+import io.nonet.trial.internal.run.TrialRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +102,7 @@ class FixRunnerTest {
 
         assertThat(file).hasContent(JOB);
         assertThat(terminal.printed()).startsWith("--- a/web.nomad\n");
-        GitDiffTest.git(folder, terminal.printed().getBytes(UTF_8), "apply");
+        apply(terminal.printed());
         assertThat(file).hasContent(JOB.replace("count = 1\n", "count = 1\n    delay = 1\n"));
         assertThat(trials).containsExactly(KILL + " " + DRAIN, DRAIN, KILL + " " + DRAIN);
     }
@@ -277,6 +288,77 @@ class FixRunnerTest {
         assertThat(terminal.printed()).contains("+    delay = 1");
     }
 
+    @Test
+    void mendsAJobOfAConfigurationInAnotherFolder() throws IOException {
+        TestingRepository repository = new TestingRepository(folder);
+        repository.write("sub/nonet.yaml", "jobs: {web: {files: web.nomad, against: drained-client}}");
+        repository.write("sub/web.nomad", JOB);
+        Repository jobs = repository.open("--config", "sub/nonet.yaml");
+        World world = drainNeeds(List.of("delay"), "delay");
+
+        try (Pipeline pipeline = new Pipeline(jobs, jobs.frontend())) {
+            runner(jobs.host().folder(), false, false)
+                    .run(new Mending(
+                            pipeline.mendOne().request(), copy -> trial(world, copy.files(), copy.selection())));
+        }
+
+        apply(terminal.printed());
+        assertThat(folder.resolve("sub/web.nomad")).content().contains("delay = 1");
+        assertThat(file).hasContent(JOB);
+        assertThat(terminal.said()).contains("sub/web.nomad");
+    }
+
+    /** {@code RepositoryIT} shows that a run hides the secrets of its request. */
+    @Test
+    void theTrialsOfAFixHideTheSecretsOfOtherJobsFromItsCheck() {
+        TestingRepository repository = new TestingRepository(folder);
+        repository.environment.put("PASSWORD", "hunter2-of-another-job");
+        repository.write("nonet.yaml", """
+                jobs:
+                  web: {files: web.nomad, check: env}
+                  other: {files: web.nomad, secret: {kv/a/b: {env: PASSWORD}}}
+                """);
+        Repository jobs = repository.open();
+
+        try (Pipeline pipeline = new Pipeline(jobs, jobs.frontend())) {
+            TrialRequest first = pipeline.mendOne().request();
+
+            assertThat(List.of(first, first.with(first.files(), Selection.parse(DRAIN))))
+                    .allSatisfy(request -> assertThat(request.secrets().get()).contains("hunter2-of-another-job"));
+        }
+    }
+
+    /** The first, both changes, and then each is left out. */
+    @ParameterizedTest
+    @CsvSource({"1, ''", "2, delay idle", "3, delay idle"})
+    void anInterruptPrintsTheBestDiffSoFarAndWritesNothing(int finishedTrials, String changes) {
+        World world = drainNeeds(List.of("delay"), "delay", "idle");
+        List<JobFile> files = List.of(JobFile.read(file));
+        TrialRequest request = new TrialRequest.Builder(files)
+                .selection(Selection.parse(DRAIN))
+                .build();
+        Fix fix = new Fix(
+                request,
+                Map.of(),
+                copy -> {
+                    if (trials.size() == finishedTrials) {
+                        throw new CancellationException();
+                    }
+                    return trial(world, copy.files(), copy.selection());
+                },
+                line -> {});
+        assertThatThrownBy(fix::search).isInstanceOf(CancellationException.class);
+
+        runner(folder, true, false).interrupted(fix, new FixedFiles(files, true));
+
+        assertThat(terminal.printed()
+                        .lines()
+                        .filter(line -> line.startsWith("+ "))
+                        .map(line -> line.replaceAll("[^a-z]", "")))
+                .containsExactlyInAnyOrderElementsOf(changes.isEmpty() ? List.of() : List.of(changes.split(" ", -1)));
+        assertThat(file).hasContent(JOB);
+    }
+
     private static List<String> kept(JsonNode fix) {
         return fix.path("changes")
                 .valueStream()
@@ -297,14 +379,24 @@ class FixRunnerTest {
     }
 
     private int run(boolean writes, boolean json, World world, JobFile... files) {
+        TrialRequest request = new TrialRequest.Builder(List.of(files))
+                .selection(Selection.parse(KILL + "," + DRAIN))
+                .build();
+        return runner(folder, writes, json)
+                .run(new Mending(request, copy -> trial(world, copy.files(), copy.selection())));
+    }
+
+    private FixRunner runner(Path ofJobs, boolean writes, boolean json) {
         CliContext context = new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), () -> {
             throw new EnvironmentUnusableException("No engine.", "Start one.");
         });
-        return new FixRunner(
-                        context, List.of(files), writes, Optional.empty(), (copies, some) -> trial(world, copies, some))
-                .run(
-                        Selection.parse(KILL + "," + DRAIN),
-                        Optional.of("web.nomad").filter(any -> json));
+        return new FixRunner(context, ofJobs, writes, false, json ? Optional.of("web.nomad") : Optional.empty());
+    }
+
+    private void apply(String diff) throws IOException {
+        Path patch = Files.writeString(folder.resolve("patch"), diff);
+        Git.Answer answer = new Git(folder, Map.of("GIT_CONFIG_GLOBAL", "/dev/null")).run("apply", patch.toString());
+        assertThat(answer.hasSucceeded()).as(answer.complaint()).isTrue();
     }
 
     private TrialOutcome trial(World world, List<JobFile> files, Selection some) {
@@ -325,10 +417,11 @@ class FixRunnerTest {
                 .orElseThrow();
         return new TrialOutcome(
                 new TrialResult(verdict, "as the test says", results, List.of()),
-                new TryOutput.Setting(List.of(), false),
-                Optional.empty(),
-                ExitCode.of(verdict),
-                Optional.of(files.stream().map(FixRunnerTest::parsed).toList()));
+                End.JUDGED,
+                false,
+                files.stream().map(FixRunnerTest::parsed).toList(),
+                List.of(),
+                Optional.empty());
     }
 
     private static AdaptedJob parsed(JobFile file) {

@@ -3,6 +3,7 @@ package io.nonet.cli.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
+import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,6 +132,19 @@ class JobChoiceTest {
         assertThat(repository.chosenNames("--changed", "base", "--config", "more/link/nonet.yaml"))
                 .contains("plain")
                 .doesNotContain("reader");
+    }
+
+    @Test
+    void anOldVersionIsAFileBeforeARevisionOfItsName() {
+        repository.write("nonet.yaml", "jobs: {plain: {files: jobs/plain.nomad, from: base}}");
+        assertThat(TestingRepository.first(repository.open()).request().oldFiles())
+                .map(JobFile::name)
+                .containsExactly("base:plain.nomad");
+
+        repository.write("base", "job \"other\" {}");
+        assertThat(TestingRepository.first(repository.open()).request().oldFiles())
+                .map(JobFile::hcl)
+                .containsExactly("job \"other\" {}");
     }
 
     @Test

@@ -3,11 +3,6 @@ package io.nonet.cli.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.repository.Changes;
-import io.nonet.cli.repository.FindingText;
-import io.nonet.cli.repository.JobEntry;
-import io.nonet.cli.repository.UnusedAccepts;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -15,6 +10,9 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
@@ -29,7 +27,6 @@ import io.nonet.trial.internal.run.TestingResults;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,9 +142,7 @@ class JobFindingsTest {
         String old =
                 "web.nomad: web.nomad:3,1-5: Unsupported argument; An argument named \"bogus\" is not expected here.";
         String accept = "{finding: cannot-run, reason: So., text: '" + FindingText.partOf(old) + "'}";
-        Function<String, Status> status = message -> findings(accept)
-                .of(List.of(DryRun.refused("web.nomad", message)))
-                .status();
+        Function<String, Status> status = message -> refused(accept, message).status();
 
         assertThat(status.apply(old.replace(":3,", ":4,"))).isEqualTo(Status.ACCEPTED);
         assertThat(status.apply(old + "\n" + old.replace("bogus", "cuont"))).isEqualTo(Status.FAILED);
@@ -217,7 +212,7 @@ class JobFindingsTest {
         assertThat(unused(tried(accept, Verdict.PASSED, passed("lost-client"))))
                 .extracting(JobFinding::id, JobFinding::place)
                 .containsExactly(tuple("unused-accept", new Place("nonet.yaml", 3)));
-        assertThat(unused(tried(accept, Verdict.PASSED, passed("lost-client")), "--stand-ins"))
+        assertThat(unused(report(accept, ended(Verdict.PASSED, passed("lost-client")), "--stand-ins")))
                 .isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED, passed("killed-task")))).isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED))).isEmpty();
@@ -227,44 +222,41 @@ class JobFindingsTest {
                 .isEmpty();
     }
 
-    private List<JobFinding> unused(JobReport report, String... options) {
-        Repository opened = repository.open(options);
-        JobReport told = new UnusedAccepts(opened.file.jobs(), opened.given, Map.of("web", report))
-                .addTo(opened.file.jobs().get(0), line -> new Place("nonet.yaml", line));
-        assertThat(told.status()).isEqualTo(report.status());
-        return told.findings().stream()
+    private static List<JobFinding> unused(JobReport report) {
+        return report.findings().stream()
                 .filter(one -> one.kind() == Kind.WARNING)
                 .toList();
     }
 
     private JobReport refused(String message) {
-        return findings("").of(List.of(DryRun.refused("web.nomad", message)));
+        return refused("", message);
+    }
+
+    private JobReport refused(String accept, String message) {
+        Repository jobs = open(accept);
+        JobResults results = new JobResults(jobs, false);
+        results.examined(jobs.jobs().get(0), List.of(DryRun.refused("web.nomad", message)));
+        return results.report().jobs().get(0);
     }
 
     private JobReport tried(String accept, Verdict verdict, JobTried... results) {
-        String reason = results.length == 0
-                ? "It has ended."
-                : TestingResults.endedBefore(List.of(), results).reason();
-        return report(accept, new TrialResult(verdict, reason, List.of(results), List.of()));
+        return report(accept, ended(verdict, results));
     }
 
-    private JobReport report(String accept, TrialResult result) {
-        TrialOutcome outcome = new TrialOutcome(
-                result,
-                new TryOutput.Setting(List.of(), result.disturbances().isEmpty()),
-                Optional.of(Path.of("runs/one/report.html")),
-                ExitCode.of(result.verdict()),
-                Optional.empty());
-        return findings(accept).of(outcome, Duration.ZERO);
+    private static TrialResult ended(Verdict verdict, JobTried... results) {
+        return new TrialResult(verdict, "It has ended.", List.of(results), List.of());
     }
 
-    private JobFindings findings(String accept) {
+    private JobReport report(String accept, TrialResult result, String... options) {
+        Repository jobs = open(accept, options);
+        JobResults results = new JobResults(jobs, false);
+        results.tried(TestingRepository.first(jobs), TestingResults.outcome(result), Duration.ZERO);
+        return results.report().jobs().get(0);
+    }
+
+    private Repository open(String accept, String... options) {
         repository.write("nonet.yaml", "jobs:\n  web: {files: web.nomad,\n    accept: [" + accept + "]}");
-        JobEntry entry = repository.chosen().get(0);
-        Path folder = repository.folder;
-        FindingPlaces places =
-                new FindingPlaces(folder, folder, entry.files(), false, Optional.empty(), Changes.uncommitted(folder));
-        return new JobFindings("web", places, entry.accepted(), JobReport.START, List.of());
+        return repository.open(options);
     }
 
     private static JobTried passed(String disturbance) {

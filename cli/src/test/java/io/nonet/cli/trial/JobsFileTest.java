@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.command.InputFile.WrongFileException;
-import io.nonet.cli.repository.Accepted;
-import io.nonet.cli.repository.FirstFile;
-import io.nonet.cli.repository.FirstFile.Examined;
-import io.nonet.cli.repository.JobEntry;
-import io.nonet.cli.repository.JobKey;
-import io.nonet.cli.repository.JobsFile;
-import io.nonet.cli.repository.JobsSchema;
+import io.nonet.cli.trial.FirstFile.Examined;
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Key.Shape;
+import io.nonet.jobs.internal.settings.Setting;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.repository.JobsSchema;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.run.TrialRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** How {@code nonet.yaml} becomes the options of its jobs. */
 class JobsFileTest {
@@ -67,15 +75,18 @@ class JobsFileTest {
     void aJobAddsToTheDefaultsAndTheCommandLineToBoth() {
         repository.write("nonet.yaml", WHOLE);
 
-        assertThat(repository.chosen("--var", "a=9", "--max-outage=5s").get(0).arguments(Map.of("C", "x=y z")))
-                .containsExactly(
-                        "--against=rolling-update,killed-task",
-                        "--max-outage=5s",
-                        "--request=GET /all",
-                        "--request=GET /web",
-                        "--var=b=3",
-                        "--var=c=x=y z",
-                        "--var=a=9");
+        repository.environment.put("C", "x=y z");
+
+        TrialRequest request = TestingRepository.first(repository.open("--var", "a=9", "--max-outage=5s"))
+                .request();
+
+        assertThat(request.selection().all()).containsExactly(Disturbance.KILLED_TASK, Disturbance.ROLLING_UPDATE);
+        assertThat(request.limits().maxOutage()).contains(Duration.ofSeconds(5));
+        assertThat(request.requests()).map(ServiceRequest::path).containsExactly("/all", "/web");
+        JobFile file = request.files().get(0);
+        assertThat(file.variables()).isEqualTo(Map.of("a", "9", "b", "3", "c", "x=y z"));
+        assertThat(file.variableFiles()).isEmpty();
+        assertThat(file.needs().standIns()).isFalse();
     }
 
     @Test
@@ -85,8 +96,9 @@ class JobsFileTest {
         List<JobEntry> jobs = repository.chosen();
 
         assertThat(jobs).extracting(JobEntry::name).containsExactly("web", "db", "tools/deep/clean");
-        assertThat(jobs.get(1).arguments(Map.of()))
-                .contains("--stand-ins", "--var-file=" + repository.folder.resolve("all.vars"));
+        assertThat(jobs.get(1).settings().isOn(InputKeys.STAND_INS)).isTrue();
+        assertThat(jobs.get(1).settings().paths(InputKeys.VAR_FILE))
+                .containsExactly(repository.folder.resolve("all.vars"));
     }
 
     @Test
@@ -107,27 +119,32 @@ class JobsFileTest {
     }
 
     @Test
-    void everyOptionAboutAJobHasAKeyThatSetsIt() {
-        List<JobKey> keys = Repository.keys(repository.context());
-        assertThat(keys).hasSizeGreaterThan(40).extracting(JobKey::name).doesNotContain("json", "cluster", "fix");
-        for (JobKey key : keys) {
-            String one = !key.choices().isEmpty()
-                    ? key.choices().get(0)
-                    : key.label().equals("N") ? "2" : "2s";
+    void anOptionAndItsKeyGiveTheSameValues() {
+        assertThat(TrialKeys.IN_FILE)
+                .hasSizeGreaterThan(40)
+                .extracting(Key::name)
+                .doesNotContain("json", "cluster", "fix");
+        for (Key key : TrialKeys.IN_FILE) {
+            String one = key.isPath()
+                    ? "/a"
+                    : key.choices().isEmpty() ? "2" : key.choices().get(0);
             String value =
                     switch (key.shape()) {
-                        case FLAG, FLAG_OR_TEXT -> "true";
-                        case NAMED -> "{a/b: " + (key.name().equals("secret") ? "{env: S}" : one) + "}";
+                        case FLAG -> "true";
+                        case NAMED -> "{a/b: " + (key.isSecret() ? "{env: S}" : one) + "}";
                         default -> one;
                     };
             repository.write("nonet.yaml", "jobs: {web: {files: web.nomad, " + key.name() + ": " + value + "}}");
-            Repository opened = repository.open();
+            Settings inFile = JobsFile.read(repository.folder.resolve("nonet.yaml"), "nonet.yaml", TrialKeys.IN_FILE)
+                    .jobs()
+                    .get(0)
+                    .resolved(Map.of("S", one));
 
-            JobOptions options = opened.parse(opened.file.jobs().get(0).arguments(Map.of("S", "s")));
+            Settings given = repository.given(key.option()
+                    + (key.shape() == Shape.FLAG ? "" : key.shape() == Shape.NAMED ? "=a/b=" + one : "=" + one));
 
-            assertThat(options.commandLine().getParseResult().matchedOptions())
-                    .extracting(OptionSpec::longestName)
-                    .containsExactly("--" + key.name());
+            assertThat(given.all()).extracting(Setting::key).containsExactly(key);
+            assertThat(given.named(key)).as(key.name()).isNotEmpty().isEqualTo(inFile.named(key));
         }
     }
 
@@ -189,7 +206,7 @@ class JobsFileTest {
     @Test
     void aDamagedFileIsReadOrRefusedWithALine() {
         Random random = new Random(63);
-        List<JobKey> keys = Repository.keys(repository.context());
+        List<Key> keys = TrialKeys.IN_FILE;
         int refused = 0;
         for (int i = 0; i < 400; i++) {
             int at = random.nextInt(WHOLE.length());
@@ -211,7 +228,7 @@ class JobsFileTest {
 
     @Test
     void theSchemaHasTheKeysThatTheFileTakes() throws IOException {
-        JsonNode schema = new ObjectMapper().readTree(JobsSchema.of(Repository.keys(repository.context())));
+        JsonNode schema = new ObjectMapper().readTree(JobsSchema.of(TrialKeys.IN_FILE));
 
         assertThat(schema.at("/properties").fieldNames())
                 .toIterable()

@@ -6,12 +6,12 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.RunFileReader;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.run.TestingResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReleasedTryResultTest {
@@ -36,12 +36,7 @@ class ReleasedTryResultTest {
                 List.of(),
                 new Substitutes(true, List.of(), List.of()));
 
-        String now = TryOutput.json(
-                        "web.nomad",
-                        result,
-                        new TryOutput.Setting(List.of(), false),
-                        Optional.of(Path.of("runs/latest/report.html")))
-                .toString();
+        String now = TrialJson.of("web.nomad", TestingResults.outcome(result)).toString();
 
         ReleasedJson.requireKept(Files.readString(SAMPLES.resolve("result.json")), now);
     }

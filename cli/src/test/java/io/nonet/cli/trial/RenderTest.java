@@ -27,7 +27,7 @@ class RenderTest {
         repository.write("nonet.yaml", "jobs: {web: {files: a b.tpl, render: 'sed s/NAME/web/ \"$NONET_FILE\"'}}");
 
         List<JobFile> files =
-                new RepositoryJob(repository.open(), repository.chosen().get(0), false).readFiles();
+                TestingRepository.first(repository.open()).request().files();
 
         assertThat(files.get(0).hcl().strip()).isEqualTo("job \"web\" {}");
         assertThat(repository.terminal.said()).contains("sed s/NAME/web/");

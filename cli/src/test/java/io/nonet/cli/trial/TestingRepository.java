@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.cli.TestingNonet;
 import io.nonet.cli.TestingTerminal;
 import io.nonet.cli.command.CliContext;
-import io.nonet.cli.command.Git;
-import io.nonet.cli.command.Git.Answer;
-import io.nonet.cli.repository.JobEntry;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.pipeline.internal.read.ReadJob;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.trial.internal.git.Git;
+import io.nonet.trial.internal.git.Git.Answer;
+import io.nonet.trial.internal.git.OldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,16 +80,33 @@ final class TestingRepository {
         return command;
     }
 
-    Repository open(String... options) {
-        return Repository.find(context(), parse(options).job).orElseThrow();
+    Settings given(String... options) {
+        return parse(options).job.settings();
     }
 
     /** The jobs that {@code nonet try} takes with these options. */
-    List<JobEntry> chosen(String... options) {
+    Repository open(String... options) {
         TryCommand command = parse(options);
-        return command.choice
-                .choose(Repository.find(context(), command.job).orElseThrow(), List.of(), false)
-                .jobs();
+        Settings given = command.job.settings();
+        TopologyChoice topology = new TopologyChoice(context().host(), given);
+        return command.choice.choose(
+                Repository.find(context().host(), topology).orElseThrow(),
+                given.without(List.of(TopologyKeys.CONFIG)),
+                topology,
+                new TerminalFrontend(context(), false),
+                List.of(),
+                false);
+    }
+
+    List<JobEntry> chosen(String... options) {
+        return open(options).jobs();
+    }
+
+    /** The first of them, read. */
+    static ReadJob first(Repository jobs) {
+        try (OldFiles git = new OldFiles()) {
+            return jobs.read(jobs.jobs().get(0), git);
+        }
     }
 
     List<String> chosenNames(String... options) {

@@ -58,6 +58,18 @@ class TrialProgressTest {
     }
 
     @Test
+    void aLongWaitIsCutToOneLine() {
+        TestingTerminal terminal = TestingTerminal.plain();
+        TrialProgress progress = begin(terminal, DRAIN, DRAIN);
+
+        timeline.record(Step.started("a long wait\n" + "for many things ".repeat(30)));
+        now = now.plusSeconds(30);
+        progress.tick();
+
+        assertThat(terminal.said().lines()).hasSize(2).allMatch(line -> line.length() <= 120);
+    }
+
+    @Test
     void aTerminalHasOneLineForEachWithItsWaitAndThenItsResult() {
         TrialProgress progress = begin(new TestingTerminal(true, false), Disturbance.chosen(""), DRAIN);
 
@@ -82,10 +94,8 @@ class TrialProgressTest {
     }
 
     private TrialProgress begin(TestingTerminal terminal, List<Disturbance> all, List<Disturbance> round) {
-        TrialProgress progress = new TrialProgress(terminal.terminal(), clock, all, true);
-        TrialProgress.Lane lane = progress.lane(round);
-        timeline.addListener(lane);
-        lane.begins(round);
+        TrialProgress progress = new TrialProgress(terminal.terminal(), clock, all, false, 1);
+        progress.follow(timeline, round).begins(round);
         return progress;
     }
 }

@@ -13,10 +13,14 @@ import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.run.TestingResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TryOutputTest {
-    private static final TryOutput.Setting PLAIN = new TryOutput.Setting(List.of(), false);
-
     private static final Advice ADVICE =
             new Advice("shutdown_delay", "It helps. ".repeat(20), "group \"g\" {\n  shutdown_delay = \"5s\"\n}");
 
@@ -48,8 +50,7 @@ class TryOutputTest {
             }
         });
 
-        ObjectNode now =
-                TryOutput.json("web.nomad", result(tried), PLAIN, Optional.of(Path.of("runs/latest/report.html")));
+        ObjectNode now = json("web.nomad", result(tried));
 
         ObjectNode released = (ObjectNode)
                 new ObjectMapper().readTree(samples.resolve("result.json").toFile());
@@ -59,47 +60,40 @@ class TryOutputTest {
 
     @Test
     void resultTableFitsATerminal() {
-        List<String> lines = TryOutput.lines(
-                result(List.of(
-                        tried("isolated-consul-leader", Verdict.PASSED, 0, List.of()),
-                        tried("drained-client", Verdict.FAILED, 123_456, List.of(ADVICE)),
-                        tried("rolling-update", Verdict.FAILED, 1, List.of(ADVICE)),
-                        tried("full-disk", Verdict.UNSUPPORTED, 0, List.of()))),
-                PLAIN,
-                Path.of("/jobs"));
+        List<String> lines = lines(result(List.of(
+                tried("isolated-consul-leader", Verdict.PASSED, 0, List.of()),
+                tried("drained-client", Verdict.FAILED, 123_456, List.of(ADVICE)),
+                tried("rolling-update", Verdict.FAILED, 1, List.of(ADVICE)),
+                tried("full-disk", Verdict.UNSUPPORTED, 0, List.of()))));
         assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
-        assertThat(lines).anyMatch(line -> line.matches("isolated-consul-leader +yes +0 of 123456 +– +0.3 s +61.2 s"));
+        assertThat(lines)
+                .anyMatch(line -> line.matches("isolated-consul-leader +yes +0 of 123456 +– +0.3 s +not down"));
         assertThat(lines).anyMatch(line -> line.matches("drained-client +no +123456 of 123456 .*"));
         assertThat(lines)
                 .contains("full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":", "  because", "    group \"g\" {");
         assertThat(lines)
-                .filteredOn(line -> line.startsWith("  shutdown_delay: "))
+                .filteredOn(line -> line.contains("Change shutdown_delay"))
                 .hasSize(1);
     }
 
     @Test
     void tellsWhatTheRowsDoNotAndNothingTwice() {
         List<JobTried> rows = List.of(tried("full-disk", Verdict.INCONCLUSIVE, 0, List.of()));
-        TrialResult early = new TrialResult(Verdict.FAILED, "Job web does not start", rows, List.of());
-        TrialResult partial = new TrialResult(
-                Verdict.INCONCLUSIVE, "Not known:\n  - full-disk: because\nNot tried: lost-client", rows, List.of());
+        TrialResult early = new Ending(Verdict.FAILED, "Job web does not start").result(rows, List.of());
+        TrialResult partial = TestingResults.endedBefore(List.of(Disturbance.LOST_CLIENT), rows.get(0));
 
-        assertThat(TryOutput.lines(early, PLAIN, Path.of("/jobs"))).contains("  Job web does not start");
-        assertThat(String.join("\n", TryOutput.lines(partial, PLAIN, Path.of("/jobs"))))
-                .contains("Not tried: lost-client")
-                .containsOnlyOnce("because");
+        assertThat(lines(early)).contains("  Job web does not start");
+        assertThat(String.join("\n", lines(partial))).contains("lost-client").containsOnlyOnce("because");
     }
 
     @Test
     void jsonHasNullForUnknownResults() {
-        JsonNode rows = TryOutput.json(
+        JsonNode rows = json(
                         "web.nomad",
                         result(List.of(
                                 tried("killed-task", Verdict.PASSED, 2, List.of()),
                                 tried("drained-client", Verdict.FAILED, 2, List.of(ADVICE)),
-                                tried("lost-client", Verdict.VACUOUS, 2, List.of()))),
-                        PLAIN,
-                        Optional.empty())
+                                tried("lost-client", Verdict.VACUOUS, 2, List.of()))))
                 .path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").toString()).containsExactly("true", "false", "null");
         assertThat(rows.get(1).path("backAfterSeconds").asDouble()).isEqualTo(61.23);
@@ -114,13 +108,13 @@ class TryOutputTest {
                 ofJob("lost-client", "web", Verdict.PASSED),
                 ofJob("lost-client", "db", Verdict.FAILED)));
 
-        assertThat(TryOutput.lines(result, PLAIN, Path.of("/jobs")).subList(4, 7))
+        assertThat(lines(result).stream().filter(line -> line.matches("[a-z-]+  .*")))
                 .map(line -> line.replaceAll(" +", " "))
                 .satisfiesExactly(
                         row -> assertThat(row).startsWith("killed-task all yes 2 of 20"),
                         row -> assertThat(row).startsWith("lost-client web yes 1 of 10"),
                         row -> assertThat(row).startsWith("lost-client db no 1 of 10"));
-        JsonNode rows = TryOutput.json("jobs", result, PLAIN, Optional.empty()).path("disturbances");
+        JsonNode rows = json("jobs", result).path("disturbances");
         assertThat(rows).extracting(row -> row.path("survived").asText()).containsExactly("true", "false");
         assertThat(rows.get(1).path("jobs"))
                 .extracting(job -> job.path("survived").asText())
@@ -133,16 +127,15 @@ class TryOutputTest {
         TrialResult result = new TrialResult(Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of());
 
         assertThat(List.of(
-                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
-                        TryOutput.json("worker.nomad", result, PLAIN, Optional.empty())
-                                .toString(),
+                        String.join("\n", lines(result)),
+                        json("worker.nomad", result).toString(),
                         page(folder, result)))
-                .allSatisfy(text -> assertThat(text)
-                        .contains("not checked", "use --check", "a question", "its work", "two copies"));
+                .allSatisfy(text ->
+                        assertThat(text).contains("not checked", "because", "a question", "its work", "two copies"));
     }
 
     @Test
-    void textAndPageHaveTheResultThenTheChangeThenTheFailureOnce(@TempDir Path folder) throws IOException {
+    void textAndPageHaveTheChangeAndTheFailureOnce(@TempDir Path folder) throws IOException {
         TrialResult result = new TrialResult(
                 Verdict.FAILED,
                 "The job did not survive:\n  - drained-client: because",
@@ -151,21 +144,65 @@ class TryOutputTest {
         String page = page(folder, result);
 
         assertThat(List.of(
-                        String.join("\n", TryOutput.lines(result, PLAIN, folder)),
+                        String.join("\n", lines(result)),
                         page.substring(page.indexOf("<body"), page.indexOf("id=\"timeline\""))))
                 .allSatisfy(text -> assertThat(text)
-                        .containsSubsequence("drained-client", "shutdown_delay", "2 of 123456", "because")
+                        .containsSubsequence("drained-client", "shutdown_delay", "2 of 123456")
                         .containsOnlyOnce("because"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {30, 45, 60, 80})
     void aRowOfTheTableIsOneLineInANarrowWindow(int width) {
-        assertThat(TryOutput.table(List.of(tried("lost-consul-leader", Verdict.FAILED, 2, List.of())), width))
+        assertThat(TrialText.table(List.of(tried("lost-consul-leader", Verdict.FAILED, 2, List.of())), width))
                 .allMatch(line -> line.length() <= width)
                 .last()
                 .asString()
                 .matches("lost-consul-leader +no.*");
+    }
+
+    @Test
+    void aSharedCauseIsToldOnceAndAFailureWithoutAdviceGetsARemedy() {
+        Finding cause = FindingType.OUT_OF_MEMORY.finding("the kernel's kill");
+        String text = String.join(
+                "\n",
+                lines(result(List.of(
+                        with("killed-task", Verdict.FAILED, FindingType.OUTAGE.finding("a silence"), cause),
+                        with("lost-client", Verdict.FAILED, FindingType.UNHEALTHY.finding("a lack"), cause),
+                        with("drained-client", Verdict.FAILED, FindingType.STUCK_DRAIN.finding("a wait"))))));
+
+        assertThat(text.replaceAll("\\s+", " "))
+                .containsSubsequence(
+                        "a silence",
+                        "a lack",
+                        cause.text(),
+                        FindingType.plain(FindingType.OUT_OF_MEMORY.remedy()),
+                        "a wait",
+                        FindingType.plain(FindingType.STUCK_DRAIN.remedy()))
+                .containsOnlyOnce(cause.text());
+    }
+
+    @Test
+    void aNoteThatAsksForNothingIsOnlyOnThePageAndInAVerboseResult(@TempDir Path folder) throws IOException {
+        JobTried sound = with(
+                "killed-task",
+                Verdict.PASSED,
+                FindingType.KEPT_CONNECTIONS.finding("open ones"),
+                FindingType.TWO_AT_ONCE.finding("two copies"));
+        TrialResult result = new TrialResult(Verdict.PASSED, "because", List.of(sound), List.of());
+
+        assertThat(String.join("\n", lines(result))).contains("two copies").doesNotContain("open ones");
+        assertThat(String.join("\n", new TrialText(TestingResults.outcome(result), name -> name, true).lines()))
+                .contains("open ones");
+        assertThat(page(folder, result)).contains("open ones");
+    }
+
+    private static List<String> lines(TrialResult result) {
+        return new TrialText(TestingResults.outcome(result), name -> name, false).lines();
+    }
+
+    private static ObjectNode json(String job, TrialResult result) {
+        return TrialJson.of(job, TestingResults.outcome(result));
     }
 
     private static String page(Path folder, TrialResult result) throws IOException {
@@ -191,6 +228,14 @@ class TryOutputTest {
                         new Finding(Finding.NOT_CHECKED, Finding.NOTE, "because", Optional.empty()),
                         new Finding("two-at-once", Finding.NOTE, "two copies", Optional.empty()))
                 : List.of();
+        return ofJob(disturbance, job, verdict, notes);
+    }
+
+    private static JobTried with(String disturbance, Verdict verdict, Finding... findings) {
+        return ofJob(disturbance, "web", verdict, List.of(findings));
+    }
+
+    private static JobTried ofJob(String disturbance, String job, Verdict verdict, List<Finding> notes) {
         return new JobTried(
                 disturbance,
                 verdict,

@@ -364,12 +364,12 @@ public enum FindingType {
             "If they should not, give them `canary_tags` that your balancer ignores."),
     NOT_HIT(Gravity.NOTE, Accept.NO, "The disturbance hit no instance of this group.", "Aim at it with `--service`."),
     PLAN(
-            Gravity.CONTEXT,
+            Gravity.NOTE,
             Accept.NO,
             "The text names the settings that differ, and tells whether Nomad replaces the instances.",
             "Check that you meant to change them."),
     BAD_RELEASE(
-            Gravity.CONTEXT,
+            Gravity.NOTE,
             Accept.NO,
             "The text tells what Nomad did with a broken version, and when.",
             "Check that you can live with that time."),

@@ -1,13 +1,15 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.scenarios.workload.JobNeeds.Dispatch;
 import io.nonet.scenarios.workload.JobNeeds.Registry;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,10 +36,10 @@ import java.util.stream.Stream;
 public final class JobSettings {
     private static final String JOB = "nonet.job";
 
-    private final Properties properties;
+    private final Settings settings;
 
-    private JobSettings(Properties properties) {
-        this.properties = properties;
+    private JobSettings(Settings settings) {
+        this.settings = settings;
     }
 
     /**
@@ -52,20 +54,25 @@ public final class JobSettings {
     /** Reads the job file and its settings from these properties; empty if they name no job file. */
     public static Optional<JobFile> read(Properties properties) {
         return Optional.ofNullable(properties.getProperty(JOB))
-                .map(file -> new JobSettings(properties).read(JobFile.read(Path.of(file))));
+                .map(file -> apply(properties, JobFile.read(Path.of(file))));
     }
 
     /** Gives a job file the settings in these properties. */
     public static JobFile apply(Properties properties, JobFile file) {
-        return new JobSettings(properties).read(file);
+        return apply(InputKeys.fromProperties(properties), file);
+    }
+
+    /** The same for the command line, whose type of settings is not part of the API. */
+    public static JobFile apply(Settings settings, JobFile file) {
+        return new JobSettings(settings).read(file);
     }
 
     private JobFile read(JobFile file) {
         JobFile result = file;
-        for (String more : propertiesBelow("var-file").values()) {
-            result = result.withVariableFile(Path.of(more));
+        for (Path more : paths(InputKeys.VAR_FILE)) {
+            result = result.withVariableFile(more);
         }
-        for (Map.Entry<String, String> variable : propertiesBelow("var").entrySet()) {
+        for (Map.Entry<String, String> variable : settings.named(InputKeys.VAR).entrySet()) {
             result = result.withVariable(variable.getKey(), variable.getValue());
         }
         return result.withNeeds(needs());
@@ -73,42 +80,51 @@ public final class JobSettings {
 
     private JobNeeds needs() {
         JobNeeds needs = JobNeeds.NONE.withVault(vault()).withMesh(mesh());
-        for (String file : propertiesBelow("key-file").values()) {
-            needs = needs.withConsulKeys(Path.of(file));
+        for (Path file : paths(InputKeys.KEY_FILE)) {
+            needs = needs.withConsulKeys(file);
         }
-        needs = needs.withConsulKeys(propertiesBelow("key"));
-        for (String file : propertiesBelow("nomad-variable-file").values()) {
-            needs = needs.withNomadVariables(Path.of(file));
+        needs = needs.withConsulKeys(settings.named(InputKeys.KEY));
+        for (Path file : paths(InputKeys.NOMAD_VARIABLE_FILE)) {
+            needs = needs.withNomadVariables(file);
         }
-        needs = needs.withNomadVariables(ValuesFile.byPath(propertiesBelow("nomad-variable")));
-        for (Map.Entry<String, String> volume : propertiesBelow("volume").entrySet()) {
-            needs = needs.withHostVolume(volume.getKey(), Path.of(volume.getValue()));
+        needs = needs.withNomadVariables(ValuesFile.byPath(settings.named(InputKeys.NOMAD_VARIABLE)));
+        for (Map.Entry<String, String> volume : settings.named(InputKeys.VOLUME).entrySet()) {
+            Path folder = settings.path(InputKeys.VOLUME, volume.getValue());
+            needs = needs.withHostVolume(
+                    volume.getKey(), folder.equals(JobNeeds.EMPTY) ? folder : folder.toAbsolutePath());
         }
-        for (Map.Entry<String, String> volume : propertiesBelow("volume-on").entrySet()) {
+        for (Map.Entry<String, String> volume :
+                settings.named(InputKeys.VOLUME_ON).entrySet()) {
             needs = needs.withSharing(volume.getKey(), sharing(volume.getValue()));
         }
-        needs = property("stand-ins").filter(Boolean::parseBoolean).isPresent() ? needs.withStandIns() : needs;
-        Optional<Path> login = property("registry-login").map(Path::of);
+        needs = settings.text(InputKeys.STAND_INS).filter(Boolean::parseBoolean).isPresent()
+                ? needs.withStandIns()
+                : needs;
+        Optional<Path> login = settings.path(InputKeys.REGISTRY_LOGIN).map(Path::toAbsolutePath);
         // A wrong file is refused before a cluster is launched.
         login.ifPresent(DockerLogin::read);
-        return needs.withRegistry(new Registry(property("registry-mirror"), login, property("proxy")))
+        return needs.withRegistry(
+                        new Registry(settings.text(InputKeys.REGISTRY_MIRROR), login, settings.text(InputKeys.PROXY)))
                 .withDispatch(new Dispatch(
-                        propertiesBelow("meta"), property("payload").map(Path::of)));
+                        settings.named(InputKeys.META),
+                        settings.path(InputKeys.PAYLOAD).map(Path::toAbsolutePath)));
     }
 
     private VaultNeeds vault() {
         VaultNeeds needs = VaultNeeds.NONE;
-        for (String file : propertiesBelow("secret-file").values()) {
-            needs = needs.withSecrets(Path.of(file));
+        for (Path file : paths(InputKeys.SECRET_FILE)) {
+            needs = needs.withSecrets(file);
         }
         needs = needs.withSecrets(ValuesFile.byPath(
-                propertiesBelow("secret"),
+                settings.named(InputKeys.SECRET),
                 name -> "Secret " + name + ": expected ENGINE/PATH/KEY, such as kv/shop/db/password"));
-        for (Map.Entry<String, String> policy : propertiesBelow("vault-policy").entrySet()) {
-            needs = needs.withPolicy(policy.getKey(), ValuesFile.text(Path.of(policy.getValue())));
+        for (Map.Entry<String, String> policy :
+                settings.named(InputKeys.VAULT_POLICY).entrySet()) {
+            needs = needs.withPolicy(
+                    policy.getKey(), ValuesFile.text(settings.path(InputKeys.VAULT_POLICY, policy.getValue())));
         }
-        return property("vault-setup")
-                .map(Path::of)
+        return settings.path(InputKeys.VAULT_SETUP)
+                .map(Path::toAbsolutePath)
                 .map(ValuesFile::text)
                 .map(needs::withSetUp)
                 .orElse(needs);
@@ -116,13 +132,17 @@ public final class JobSettings {
 
     private MeshNeeds mesh() {
         MeshNeeds needs = MeshNeeds.NONE;
-        for (String file : propertiesBelow("config-entry").values()) {
-            needs = needs.withEntry(Path.of(file));
+        for (Path file : paths(InputKeys.CONFIG_ENTRY)) {
+            needs = needs.withEntry(file);
         }
-        for (String intention : propertiesBelow("intention").values()) {
+        for (String intention : settings.texts(InputKeys.INTENTION)) {
             needs = needs.withIntention(intention);
         }
         return needs;
+    }
+
+    private List<Path> paths(Key key) {
+        return settings.paths(key).stream().map(Path::toAbsolutePath).toList();
     }
 
     private static JobNeeds.Sharing sharing(String word) {
@@ -130,18 +150,5 @@ public final class JobSettings {
                 .filter(kind -> kind.name().equalsIgnoreCase(word))
                 .findFirst()
                 .orElseThrow(() -> new JobFileException("--volume-on: expected each, one or shared, found " + word));
-    }
-
-    private Optional<String> property(String name) {
-        return Optional.ofNullable(properties.getProperty(JOB + "." + name));
-    }
-
-    /** Properties {@code nonet.job.<name>.*} by the rest of their names, sorted. */
-    private Map<String, String> propertiesBelow(String name) {
-        String prefix = JOB + "." + name + ".";
-        return properties.stringPropertyNames().stream()
-                .filter(found -> found.startsWith(prefix))
-                .collect(Collectors.toMap(
-                        found -> found.substring(prefix.length()), properties::getProperty, (a, b) -> b, TreeMap::new));
     }
 }

@@ -135,18 +135,24 @@ public final class Survival {
                                         || !finding.id().equals(Finding.NOT_CHECKED))
                                 .toList(),
                         all(jobs, Details::singles),
-                        conditions(worst))));
+                        // The rule that the sum of the failed requests needs.
+                        conditions(Collections.max(alike, Comparator.comparing(one -> one.failedRequests()
+                                .orElse(0)))))));
     }
 
     /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */
     public static List<String> lead(JobTried tried) {
-        return Stream.concat(
-                        all(List.of(tried), Details::singles).stream()
-                                .filter(single -> !single.downFor().isZero()
-                                        || !single.cameBack()
-                                        || single.withData().isPresent())
-                                .map(Survival::sentence),
-                        LEADING.stream().flatMap(type -> notes(tried, type::matches)))
+        return Stream.concat(singles(tried).stream(), LEADING.stream().flatMap(type -> notes(tried, type::matches)))
+                .toList();
+    }
+
+    /** A sentence for each single instance that was down, or has data. */
+    public static List<String> singles(JobTried tried) {
+        return all(List.of(tried), Details::singles).stream()
+                .filter(single -> !single.downFor().isZero()
+                        || !single.cameBack()
+                        || single.withData().isPresent())
+                .map(Survival::sentence)
                 .toList();
     }
 
@@ -214,12 +220,25 @@ public final class Survival {
                 .orElse(NONE);
     }
 
-    /** Why failed requests count in one row and not in another; empty if none failed. */
+    /** The time until the job was back. One that has answered every request was never away, however long Nomad took to restore it. */
+    public static String backAfter(JobTried tried) {
+        boolean wasNeverAway = tried.requests().orElse(0) > 0
+                && tried.failedRequests().orElse(0) == 0
+                && tried.backAfter().isPresent()
+                && !FindingType.OUTAGE.isIn(tried)
+                && all(List.of(tried), Details::singles).stream()
+                        .allMatch(single -> single.downFor().isZero());
+        return wasNeverAway ? "not down" : seconds(tried.backAfter());
+    }
+
+    /** Why a row says yes although requests have failed; empty if none does. */
     public static Optional<String> rule(List<JobTried> tried) {
-        return Optional.of(
-                        "Requests to an instance that crashes may fail, if the service answers again within 5 s or --max-outage. In a drain or an update nothing crashes, so a job can serve them all.")
-                .filter(any ->
-                        tried.stream().anyMatch(one -> one.failedRequests().orElse(0) > 0));
+        boolean hasExcused = tried.stream()
+                .anyMatch(one -> survived(one) && one.failedRequests().orElse(0) > 0);
+        return hasExcused
+                ? Optional.of(
+                        "After a crash some requests may fail, if the service answers again within 5 s or --max-outage.")
+                : Optional.empty();
     }
 
     /** Each shape of cluster with the disturbances that ran on it. Those of one round have {@code +} between them. */

@@ -15,12 +15,12 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.Selection;
-import io.nonet.trial.internal.run.TrialOptions;
+import io.nonet.trial.internal.run.TrialRequest;
 import io.nonet.trial.internal.run.TrialRun;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -48,16 +48,18 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     void survivesOrCompletes() {
         JobFile file = JobSettings.read().orElseGet(() -> JobFile.shipped("web"));
         AdaptedJob job = step("read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster)));
-        TrialOptions options = new TrialOptions(List.of(file));
-        options.read = Optional.of(List.of(job));
-        options.selection = Selection.of(
-                job.model().isBatch() ? List.of() : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT));
-        options.maxOutage(OUTAGE);
-        options.looksAtFiles = false;
-        options.writes = false;
-        options.seed = random.nextLong();
+        TrialRequest request = new TrialRequest.Builder(List.of(file))
+                .selection(Selection.of(
+                        job.model().isBatch()
+                                ? List.of()
+                                : List.of(Disturbance.KILLED_TASK, Disturbance.DRAINED_CLIENT)))
+                .maxOutage(OUTAGE)
+                .looksAtFiles(false)
+                .writes(false)
+                .seed(random.nextLong())
+                .build();
 
-        TrialResult result = TrialRun.run(options, List.of(cluster));
+        TrialResult result = TrialRun.run(request, any -> new ParsedJobs(List.of(job), List.of()), List.of(cluster));
 
         result.substitutes().notChecked().forEach(thing -> story.warn("Not checked: " + thing + "."));
         result.disturbances().stream()

@@ -14,11 +14,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.trial.internal.run.Selection;
-import io.nonet.trial.internal.run.TrialOptions;
-import io.nonet.trial.internal.run.TrialRun;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,11 +35,11 @@ class ReleaseIT {
     }
 
     private static TrialResult release(Cluster cluster, JobFile old, JobFile next, String against) {
-        TrialOptions options = new TrialOptions(List.of(next));
-        options.oldFiles = List.of(old);
-        options.selection = Selection.parse(against).withRelease();
-        options.maxOutage(ANY_OUTAGE);
-        return TrialRun.run(options, List.of(cluster));
+        return Trial.of(next)
+                .from(old)
+                .against(Disturbance.chosen(against))
+                .maxOutage(ANY_OUTAGE)
+                .run(cluster);
     }
 
     @Test

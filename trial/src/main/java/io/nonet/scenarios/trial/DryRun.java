@@ -1,10 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.Machine;
-import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -14,6 +11,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.advice.JobAdvice;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +79,7 @@ public record DryRun(
                         cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
                 hidden.apply(missing),
                 substitutes,
-                hidden.apply(notes(job, model, substitutes)),
+                hidden.apply(DryRunNotes.of(job, substitutes)),
                 advice);
     }
 
@@ -89,29 +87,6 @@ public record DryRun(
     public static DryRun refused(String file, String reason) {
         return new DryRun(
                 file, Optional.empty(), Optional.empty(), List.of(reason), Substitutes.NONE, List.of(), List.of());
-    }
-
-    private static List<String> notes(AdaptedJob job, JobModel model, Substitutes substitutes) {
-        List<ServiceBlock> own = model.lastingServices();
-        List<String> notes = new ArrayList<>(ClosedPorts.of(model));
-        for (GroupBlock group : model.groups()) {
-            group.lookups().stream()
-                    .filter(lookup -> own.stream().noneMatch(lookup::finds)
-                            && !lookup.service().matches("consul|nomad(-client)?" + (job.usesVault() ? "|vault" : "")))
-                    .forEach(lookup -> notes.add("it looks up the service " + lookup.service() + " in "
-                            + lookup.provider() + "; try it together with the job that provides that"));
-            group.boundPaths().stream()
-                    .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
-                    .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
-            if (model.type().equals("service") && group.count() == 1) {
-                notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
-            }
-        }
-        substitutes.notChecked().forEach(thing -> notes.add("not covered: " + thing));
-        if (model.isBatch()) {
-            notes.add("it ends by itself, so it runs only with --against none");
-        }
-        return notes.stream().distinct().toList();
     }
 
     public boolean canRun() {

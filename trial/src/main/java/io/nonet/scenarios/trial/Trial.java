@@ -3,18 +3,27 @@ package io.nonet.scenarios.trial;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.fix.Change;
+import io.nonet.trial.internal.fix.Fix;
+import io.nonet.trial.internal.fix.FoundChanges;
+import io.nonet.trial.internal.fix.SameCluster;
+import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.Selection;
-import io.nonet.trial.internal.run.TrialOptions;
+import io.nonet.trial.internal.run.TrialOutcome.End;
+import io.nonet.trial.internal.run.TrialRequest;
 import io.nonet.trial.internal.run.TrialRun;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
- * Runs jobs, disturbs them in one way after another while clients send requests to their services, and tells whether they survive.
+ * Runs jobs, disturbs them in one way after another while it sends requests to their services, and tells whether they survive.
  *
  * <pre>{@code
  * TrialResult result = Trial.of(JobFile.read(Path.of("web.nomad")), JobFile.read(Path.of("api.nomad")))
@@ -24,14 +33,17 @@ import java.util.Optional;
  * result.requireSurvived();
  * }</pre>
  *
- * <p>Each method but {@code run} changes this trial and returns it. Not thread-safe. {@code docs/verdict.md} says what a verdict means.
+ * <p>Each method but {@code run} and {@code fix} changes this trial and returns it. Not thread-safe. {@code docs/verdict.md} says what a verdict means.
  */
 public final class Trial {
 
-    private final TrialOptions options;
+    private final List<JobFile> files;
+    private final TrialRequest.Builder builder;
+    private Function<OldFiles, List<JobFile>> oldVersions = any -> List.of();
 
     private Trial(List<JobFile> files) {
-        this.options = new TrialOptions(files);
+        this.files = files;
+        this.builder = new TrialRequest.Builder(files);
     }
 
     /** A trial of jobs that run together, and are judged together. They start in the order in which they look each other up. */
@@ -63,13 +75,34 @@ public final class Trial {
     }
 
     public Trial against(Collection<Disturbance> chosen) {
-        options.selection = Selection.of(chosen);
+        builder.selection(Selection.of(chosen));
+        return this;
+    }
+
+    /**
+     * Begins with these old versions of the jobs, rolls the new ones out over them, and goes back. The chosen disturbances follow; with
+     * {@code against(Disturbance.RELEASE)} there are no others.
+     */
+    public Trial from(JobFile... old) {
+        List<JobFile> given = List.of(old);
+        oldVersions = any -> given;
+        return this;
+    }
+
+    /**
+     * The same with the files as they were in a revision of their Git repository.
+     *
+     * @param revision such as {@code HEAD~1}
+     */
+    public Trial from(String revision) {
+        requireNonNull(revision, "revision");
+        oldVersions = git -> git.inRevision(revision, files);
         return this;
     }
 
     /** Aims the disturbances at the instances of one service, and sends only this one the request of its check. */
     public Trial service(String name) {
-        options.service = Optional.of(name);
+        builder.service(name);
         return this;
     }
 
@@ -79,17 +112,17 @@ public final class Trial {
     }
 
     public Trial request(ServiceRequest request) {
-        options.requests.add(requireNonNull(request, "request"));
+        builder.request(requireNonNull(request, "request"));
         return this;
     }
 
     /**
-     * How long a client waits for an answer; by default 3 s, and for a slow service as long as it needs.
+     * How long Nonet waits for an answer; by default 3 s, and for a slow service as long as it needs.
      *
      * @throws JobFileException unless it is more than zero, and at most 2 min
      */
     public Trial requestTimeout(Duration timeout) {
-        options.requestTimeout(timeout);
+        builder.requestTimeout(timeout);
         return this;
     }
 
@@ -99,7 +132,7 @@ public final class Trial {
      * @throws JobFileException if it is more than an hour
      */
     public Trial hold(Duration time) {
-        options.hold(time);
+        builder.hold(time);
         return this;
     }
 
@@ -109,19 +142,19 @@ public final class Trial {
      * @throws JobFileException if it is more than an hour
      */
     public Trial maxOutage(Duration time) {
-        options.maxOutage(time);
+        builder.maxOutage(time);
         return this;
     }
 
     /** Sets a check of your own. A run of it that takes longer than a minute is interrupted, and has failed. */
     public Trial check(JobCheck own) {
-        options.check = Optional.of(own);
+        builder.check(own);
         return this;
     }
 
     /** Sends the requests of services with its tags through a real load balancer, as a browser would. Only for clusters on Docker. */
     public Trial through(Balancer balancer) {
-        options.through = Optional.of(balancer);
+        builder.through(balancer);
         return this;
     }
 
@@ -131,19 +164,19 @@ public final class Trial {
      * @param serviceOrPath such as {@code redis} or {@code /var/cache/app}; a path has a slash
      */
     public Trial cache(String serviceOrPath) {
-        options.cache(serviceOrPath);
+        builder.cache(serviceOrPath);
         return this;
     }
 
     /** Writes no records to the jobs' databases and brokers. They then get only what their checks ask. */
     public Trial withoutWrites() {
-        options.writes = false;
+        builder.writes(false);
         return this;
     }
 
     /** The seed by which tasks and clients are picked; by default 0. */
     public Trial seed(long value) {
-        options.seed = value;
+        builder.seed(value);
         return this;
     }
 
@@ -152,7 +185,7 @@ public final class Trial {
      * Nonet's survives the same disturbance.
      */
     public Trial withoutControl() {
-        options.hasControl = false;
+        builder.hasControl(false);
         return this;
     }
 
@@ -171,6 +204,32 @@ public final class Trial {
      * gets the results of all.
      */
     public TrialResult run(List<Cluster> clusters) {
-        return TrialRun.run(options, clusters);
+        try (OldFiles git = new OldFiles()) {
+            TrialRequest request = builder.oldFiles(oldVersions.apply(git)).build();
+            return TrialRun.run(request, cluster -> ParsedJobs.on(cluster, request), clusters);
+        }
+    }
+
+    /**
+     * Runs the trial, writes its advice into copies of the files, tries those, and keeps what helps. It changes no file on the disk. It
+     * removes the jobs from the cluster after each trial, but not what they have written to host volumes.
+     *
+     * @throws JobFileException as {@link #run(Cluster)} does
+     */
+    public FixResult fix(Cluster cluster) {
+        try (OldFiles git = new OldFiles()) {
+            TrialRequest request = builder.oldFiles(oldVersions.apply(git)).build();
+            Story story = new Story(cluster.timeline());
+            Fix fix = new Fix(request, Map.of(), new SameCluster(cluster)::run, line -> story.step(line, () -> {}));
+            if (fix.before.end() == End.REFUSED) {
+                throw new JobFileException(fix.before.result().reason());
+            }
+            FoundChanges found = fix.search();
+            return new FixResult(
+                    fix.before.result(),
+                    found.after().orElse(fix.before).result(),
+                    found.kept().stream().map(Change::advice).toList(),
+                    fix.files(found));
+        }
     }
 }

@@ -29,7 +29,7 @@ public final class NomadService {
         this.hasChecks = hasChecks;
     }
 
-    /** @throws ClientException if Nomad does not answer */
+    /** All that Nomad lists. Throws a {@link ClientException} if it does not answer. */
     public List<Instance> list(NomadClient nomad) {
         List<Services.Instance> listed = nomad.services().instances(name);
         if (listed.stream().anyMatch(one -> !nodeNames.containsKey(one.nodeId()))) {

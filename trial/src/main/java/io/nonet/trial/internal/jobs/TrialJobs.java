@@ -330,12 +330,16 @@ public final class TrialJobs {
 
     /** Removes the jobs from Nomad, which would count their failed allocations for new jobs of the same names. */
     public void remove() {
-        all.forEach(job -> job.running.nomad().jobs().stop(job.id(), true));
-        waits.forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
+        remove(cluster, all.stream().map(job -> job.running).toList());
+    }
+
+    /** The same for any jobs that were submitted. */
+    public static void remove(Cluster cluster, List<RunningJob> jobs) {
+        jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
+        new Waits(cluster.timeline()).forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
             cluster.nomad().collectGarbage();
-            List<Allocation> left = all.stream()
-                    .flatMap(job -> job.running.allocations().stream())
-                    .toList();
+            List<Allocation> left =
+                    jobs.stream().flatMap(job -> job.allocations().stream()).toList();
             new Workarounds(cluster.topology(), cluster.nomad()).stopSkippedGroups(left);
             return left.isEmpty();
         }));

@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.round;
 
+import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,10 +28,13 @@ public record Impact(Kind kind, Set<Trait> traits) {
     /**
      * Which requests may fail, and why, in a few words.
      *
-     * @param hasSingle whether there is a single instance
+     * @param hasSingle whether the requests go to a single instance, or to a service that needs one
      */
     public String mayFail(boolean hasSingle, Limits limits) {
         boolean acceptsOutage = hasSingle && limits.maxOutage().isPresent();
+        if (kind != Kind.OUTAGE && limits.maxOutage().equals(Optional.of(Duration.ZERO))) {
+            return "none (--max-outage)";
+        }
         return switch (kind) {
             case CRASH -> "some (crash)";
             case OUTAGE -> "all (outage)";

@@ -49,7 +49,7 @@ public sealed interface Sighting {
     /** Nonet has promoted canaries that waited for an operator. */
     record PromotedByHand() implements Sighting {}
 
-    /** @param requests those that the canaries of a group got before any promotion */
+    /** How many requests the canaries of a group got before any promotion. */
     record CanaryRequests(String group, int canaries, long requests, Optional<Balancer> through) implements Sighting {}
 
     /**
@@ -74,7 +74,7 @@ public sealed interface Sighting {
     /** When Consul was down, on the timeline. */
     record WithoutConsul(long from, long to) implements Sighting {}
 
-    /** @param what a key, a variable or a secret that the job reads */
+    /** Nonet has changed a key, a variable or a secret that the job reads. */
     record Changed(String what) implements Sighting {}
 
     /** A template has rendered a changed value, and tells its task nothing. */

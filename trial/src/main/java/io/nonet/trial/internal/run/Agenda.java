@@ -15,12 +15,16 @@ import java.util.stream.Stream;
 
 /** The disturbances that no cluster has taken yet, and all that was asked for and not done. Safe for use by several threads. */
 final class Agenda {
+    /** Those that share a round, and get their own only if a job notices that. */
+    final List<Disturbance> together;
+
     private final Queue<Disturbance> waiting;
     private final Set<Disturbance> unfinished = new ConcurrentSkipListSet<>();
     private final Set<String> skipped = new CopyOnWriteArraySet<>();
     private final Set<Finding> notDone = new CopyOnWriteArraySet<>();
 
-    Agenda(List<Disturbance> disturbances) {
+    Agenda(List<Disturbance> disturbances, List<Disturbance> together) {
+        this.together = together;
         this.waiting = new ConcurrentLinkedQueue<>(disturbances);
         unfinished.addAll(disturbances);
     }

@@ -11,7 +11,6 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
-import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Substitutes;
@@ -21,12 +20,13 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.traffic.Edge;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The part of a trial that runs on one cluster: reads and plans the jobs, and has them take disturbances until none is left. */
 final class ClusterTrial {
 
-    private final TrialOptions options;
+    private final TrialRequest request;
     private final Agenda agenda;
     private final TrialCluster place;
     private final Cluster cluster;
@@ -45,19 +45,19 @@ final class ClusterTrial {
      * @param recorder records a result, and returns it without secrets
      */
     ClusterTrial(
-            TrialOptions options,
+            TrialRequest request,
             Agenda agenda,
             TrialCluster place,
             boolean mayPutOff,
             UnaryOperator<JobTried> recorder) {
-        this.options = options;
+        this.request = request;
         this.agenda = agenda;
         this.place = place;
         this.cluster = place.start();
-        this.log = new ResultLog(options, agenda, place, cluster.topology(), mayPutOff, recorder);
+        this.log = new ResultLog(request, agenda, place, cluster.topology(), mayPutOff, recorder);
         this.story = new Story(cluster.timeline());
         this.mishaps = new Mishaps(cluster);
-        this.load = new JobsUnderLoad(options, agenda, place, cluster, log, mishaps);
+        this.load = new JobsUnderLoad(request, agenda, place, cluster, log, mishaps);
     }
 
     Substitutes substitutes() {
@@ -77,32 +77,30 @@ final class ClusterTrial {
     /**
      * Runs disturbances of the agenda, which other clusters share.
      *
+     * @param parser gives the jobs, which it may have read before
      * @return why it ended early; empty if it did not
      * @throws JobFileException if a file or a choice of the user is wrong
      */
-    Optional<Ending> run() {
+    Optional<Ending> run(Function<Cluster, ParsedJobs> parser) {
         try {
-            cluster.timeline().keepSecret(options.secrets);
+            cluster.timeline().keepSecret(request.secrets().get());
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()
-                    .keepSecret(SecretValues.toHide(
-                            options.requests.stream().map(ServiceRequest::body).toList()));
-            List<AdaptedJob> all = options.read.orElseGet(() -> read(options.files));
-            List<AdaptedJob> old =
-                    OldVersions.of(
-                                    all,
-                                    options.oldRead.orElseGet(() -> OldVersions.blamed(() -> read(options.oldFiles))))
-                            .stream()
-                            .filter(job -> !isLeftOut(job))
-                            .toList();
-            List<AdaptedJob> read = lasting(all);
-            options.requireCachesIn(read);
+                    .keepSecret(SecretValues.toHide(request.requests().stream()
+                            .map(ServiceRequest::body)
+                            .toList()));
+            ParsedJobs parsed = parser.apply(cluster);
+            List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
+                    .filter(job -> !isLeftOut(job))
+                    .toList();
+            List<AdaptedJob> read = lasting(parsed.jobs());
+            request.requireCachesIn(read);
             TrialJobs jobs = TrialJobs.plan(cluster, read);
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
-            List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), options.service, options.requests);
+            List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), request.service(), request.requests());
 
-            options.through.ifPresent(balancer -> Edge.requireTags(balancer, probes));
-            Selection own = options.selection.only(place::takes);
+            request.through().ifPresent(balancer -> Edge.requireTags(balancer, probes));
+            Selection own = request.selection().only(place::takes);
             TrialPlan plan = specs(old).equals(specs(read))
                     ? TrialPlan.ofUnchanged(own, cluster.topology(), jobs.groups())
                     : TrialPlan.of(own, cluster.topology(), jobs.groups());
@@ -111,7 +109,7 @@ final class ClusterTrial {
             plan.skips().stream()
                     .filter(skip -> agenda.take(skip.disturbance()))
                     .forEach(skip -> log.skip(jobs, skip));
-            if (!agenda.has(place::takes) && !options.onlyStarts()) {
+            if (!agenda.has(place::takes) && !request.onlyStarts()) {
                 return Optional.empty();
             }
             mishaps.missingServices.addAll(jobs.missingServices(jobs.groups()));
@@ -125,7 +123,7 @@ final class ClusterTrial {
                         released.remove();
                     }
                 }
-                ending = agenda.has(place::takes) || options.onlyStarts()
+                ending = agenda.has(place::takes) || request.onlyStarts()
                         ? load.run(jobs, probes, rounds -> rounds.run(agenda))
                         : Optional.empty();
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
@@ -143,20 +141,13 @@ final class ClusterTrial {
         }
     }
 
-    private List<AdaptedJob> read(List<JobFile> files) {
-        return JobFile.together(files).stream()
-                .map(file -> story.step(
-                        "read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster))))
-                .toList();
-    }
-
     private static List<JobSpec> specs(List<AdaptedJob> jobs) {
         return jobs.stream().map(AdaptedJob::spec).toList();
     }
 
     /** Jobs that end by themselves cannot be disturbed. */
     private boolean isLeftOut(AdaptedJob job) {
-        return !options.onlyStarts() && job.model().isBatch();
+        return !request.onlyStarts() && job.model().isBatch();
     }
 
     /** The jobs to run. */
@@ -168,7 +159,7 @@ final class ClusterTrial {
         for (AdaptedJob job : batch) {
             String name = job.file().name();
             story.warn(name + " is left out: its job ends by itself. Test it with --against none.");
-            if (!options.foundInFolder.contains(name)) {
+            if (!request.foundInFolder().contains(name)) {
                 agenda.notDone(
                         FindingType.INCONCLUSIVE,
                         name + " was not tried, since its job ends by itself. Leave it out, or name its folder.");

@@ -72,18 +72,19 @@ public final class ControlRun {
                                 .map(job -> job.prepare(cluster))
                                 .toList();
                     });
-            TrialOptions options = new TrialOptions(files);
-            options.selection = new Selection(failed, Set.copyOf(failed));
-            options.seed = seed;
-            options.hold(hold);
-            options.hasControl = false;
+            TrialRequest request = new TrialRequest.Builder(files)
+                    .selection(new Selection(failed, Set.copyOf(failed)))
+                    .seed(seed)
+                    .hold(hold)
+                    .hasControl(false)
+                    .build();
             // Its results are no results of the user's jobs, so the run has them only as steps.
-            ClusterTrial part =
-                    new ClusterTrial(options, new Agenda(failed), TrialCluster.of(cluster), false, result -> {
+            ClusterTrial part = new ClusterTrial(
+                    request, new Agenda(failed, List.of()), TrialCluster.of(cluster), false, result -> {
                         story.step("control: " + result.disturbance() + ", " + Phrases.verdict(result), () -> {});
                         return result;
                     });
-            Optional<Ending> ending = part.run();
+            Optional<Ending> ending = part.run(own -> ParsedJobs.on(own, request));
             return new ControlRun(versions, part.results(), ending);
         } catch (RuntimeException | AssertionError e) {
             if (Thread.currentThread().isInterrupted()) {

@@ -32,7 +32,7 @@ final class JobsUnderLoad {
     /** For a service without a check to begin to listen. */
     private static final Duration TO_ANSWER = Duration.ofSeconds(30);
 
-    private final TrialOptions options;
+    private final TrialRequest request;
     private final Agenda agenda;
     private final TrialCluster place;
     private final Cluster cluster;
@@ -43,8 +43,8 @@ final class JobsUnderLoad {
     private boolean hadTrouble;
 
     JobsUnderLoad(
-            TrialOptions options, Agenda agenda, TrialCluster place, Cluster cluster, ResultLog log, Mishaps mishaps) {
-        this.options = options;
+            TrialRequest request, Agenda agenda, TrialCluster place, Cluster cluster, ResultLog log, Mishaps mishaps) {
+        this.request = request;
         this.agenda = agenda;
         this.place = place;
         this.cluster = cluster;
@@ -63,7 +63,7 @@ final class JobsUnderLoad {
     Optional<Ending> run(TrialJobs jobs, List<ServiceProbe> chosen, Consumer<Rounds> disturb) {
         // Now, so that the heartbeats during the start count.
         Heartbeats heartbeats = new Heartbeats(cluster, story);
-        Optional<Ending> failedStart = start(jobs, options.onlyStarts() ? List.of() : chosen);
+        Optional<Ending> failedStart = start(jobs, request.onlyStarts() ? List.of() : chosen);
         mishaps.requireCompleteAnswers();
         if (failedStart.isPresent()) {
             return failedStart;
@@ -72,12 +72,12 @@ final class JobsUnderLoad {
         if (new Mesh(cluster, jobs).isUsed()) {
             Clients clients = new Clients(cluster, jobs, node -> false);
             try {
-                probes = clients.awaitMesh(chosen, waits, options.limits().requestTimeout());
+                probes = clients.awaitMesh(chosen, waits, request.limits().requestTimeout());
             } finally {
                 CleanUp.run(story, "stop the requests", clients::close);
             }
         }
-        if (options.onlyStarts()) {
+        if (request.onlyStarts()) {
             return Optional.of(new Ending(
                     Verdict.PASSED,
                     jobs.all.stream()
@@ -89,21 +89,21 @@ final class JobsUnderLoad {
         Clients clients = new Clients(cluster, jobs, disturbed::contains);
         try {
             jobs.awaitDeployments();
-            Disks disks = new Disks(cluster, jobs, options.looksAtFiles);
-            Duration timeout = options.limits().requestTimeout();
-            Limits limits = options.limits()
+            Disks disks = new Disks(cluster, jobs, request.looksAtFiles());
+            Duration timeout = request.limits().requestTimeout();
+            Limits limits = request.limits()
                     .withRequestTimeout(clients.start(
-                            options.through.isPresent()
-                                    ? clients.through(options.through.get(), probes, timeout)
+                            request.through().isPresent()
+                                    ? clients.through(request.through().get(), probes, timeout)
                                     : probes,
-                            options.givenRequestTimeout()));
+                            request.hasRequestTimeout() ? Optional.of(timeout) : Optional.empty()));
             clients.pastTheBalancer()
                     .forEach(service -> agenda.notDone(
                             FindingType.NOT_SHOWN,
                             "Service " + service + " was not asked through "
-                                    + options.through.orElseThrow().label()
+                                    + request.through().orElseThrow().label()
                                     + ". Give it a --request that succeeds there, or choose another with --service."));
-            Map<String, InetSocketAddress> addresses = options.check.isPresent() ? clients.forward() : Map.of();
+            Map<String, InetSocketAddress> addresses = request.check().isPresent() ? clients.forward() : Map.of();
             Setup setup = new Setup(
                     cluster,
                     jobs,
@@ -111,17 +111,17 @@ final class JobsUnderLoad {
                     disks,
                     heartbeats,
                     limits,
-                    options.service,
-                    options.check,
+                    request.service(),
+                    request.check(),
                     addresses,
                     disturbed,
                     new ArrayList<>());
             stopProbesThatNeverSucceed(setup);
-            if (options.writes) {
+            if (request.writes()) {
                 clients.startWrites(timeout);
             }
             clients.keepConnections();
-            disturb.accept(new Rounds(options, setup, place, log, mishaps));
+            disturb.accept(new Rounds(request, setup, place, log, mishaps));
         } finally {
             CleanUp.run(story, "stop the requests", clients::close);
         }
@@ -155,7 +155,7 @@ final class JobsUnderLoad {
                 .toList();
         waits.until(
                 "each service has answered",
-                TO_ANSWER.plus(options.limits().requestTimeout()),
+                TO_ANSWER.plus(request.limits().requestTimeout()),
                 () -> silent.get().stream()
                         .flatMap(requests -> requests.notWorking().stream())
                         .findFirst());

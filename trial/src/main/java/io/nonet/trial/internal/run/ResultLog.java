@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link ControlRun}. */
 final class ResultLog {
-    private final TrialOptions options;
+    private final TrialRequest request;
     private final Agenda agenda;
     private final TrialCluster place;
     private final String shape;
@@ -38,13 +38,13 @@ final class ResultLog {
 
     /** {@link ClusterTrial} explains the parameters. */
     ResultLog(
-            TrialOptions options,
+            TrialRequest request,
             Agenda agenda,
             TrialCluster place,
             Topology topology,
             boolean mayPutOff,
             UnaryOperator<JobTried> recorder) {
-        this.options = options;
+        this.request = request;
         this.agenda = agenda;
         this.place = place;
         this.shape = Shapes.words(topology);
@@ -54,7 +54,7 @@ final class ResultLog {
         this.mayPutOff = mayPutOff;
         this.story = new Story(place.timeline());
         this.recorder = recorder;
-        this.untested = Release.untested(topology).filter(any -> options.hasControl);
+        this.untested = request.hasControl() ? Release.untested(topology) : Optional.empty();
     }
 
     /** Those that were recorded so far. */
@@ -110,7 +110,7 @@ final class ResultLog {
         } else {
             add(List.of(disturbance), forAll(jobs, disturbance, ending, List.of()), any -> Disturber.of(disturbance)
                     .impact()
-                    .mayFail(false, options.limits()));
+                    .mayFail(false, request.limits()));
         }
     }
 
@@ -186,8 +186,8 @@ final class ResultLog {
                 jobs.all.stream().map(job -> job.running).toList(),
                 untested.get(),
                 didNotStart ? List.of(Disturbance.KILLED_TASK) : suspects(),
-                options.seed,
-                options.limits().hold());
+                request.seed(),
+                request.limits().hold());
         publishSuspected(control);
         return didNotStart ? ending.map(control::judge) : ending;
     }
@@ -198,7 +198,7 @@ final class ResultLog {
     }
 
     private List<Disturbance> suspects() {
-        return options.selection.only(one -> !of(one, suspected).isEmpty()).all();
+        return request.selection().only(one -> !of(one, suspected).isEmpty()).all();
     }
 
     private void publishSuspected(ControlRun control) {

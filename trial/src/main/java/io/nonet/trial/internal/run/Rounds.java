@@ -31,7 +31,7 @@ import java.util.function.Function;
 final class Rounds {
     private static final int LONGEST_REASON = 120;
 
-    private final TrialOptions options;
+    private final TrialRequest request;
     private final Setup setup;
     private final TrialCluster place;
     private final ResultLog log;
@@ -44,8 +44,8 @@ final class Rounds {
     /** Whether the jobs can take the next disturbance as they are. */
     private boolean areBack = true;
 
-    Rounds(TrialOptions options, Setup setup, TrialCluster place, ResultLog log, Mishaps mishaps) {
-        this.options = options;
+    Rounds(TrialRequest request, Setup setup, TrialCluster place, ResultLog log, Mishaps mishaps) {
+        this.request = request;
         this.setup = setup;
         this.place = place;
         this.log = log;
@@ -68,8 +68,8 @@ final class Rounds {
                     next = agenda.next(place::takes)) {
                 mishaps.requireCompleteAnswers();
                 List<Disturbance> round = new ArrayList<>(List.of(next.get()));
-                if (options.together.contains(next.get())) {
-                    options.together.stream()
+                if (agenda.together.contains(next.get())) {
+                    agenda.together.stream()
                             .filter(place::takes)
                             .filter(agenda::take)
                             .forEach(round::add);
@@ -135,7 +135,7 @@ final class Rounds {
         prepare(List.of(disturbance), inVain).ifPresent(round -> {
             if (Disturber.of(disturbance).needsDependencies()
                     && setup.chosenDependencies().isEmpty()) {
-                boolean isNamed = options.selection.named().contains(disturbance);
+                boolean isNamed = request.selection().named().contains(disturbance);
                 String because = "no service of these jobs was called or looked up by another";
                 log.skip(jobs, new TrialPlan.Skip(disturbance, isNamed, because, Optional.empty()));
                 return;
@@ -181,7 +181,7 @@ final class Rounds {
     private Round round(List<Disturbance> disturbances, Disturber disturber) {
         // The same victims, whichever cluster takes the disturbance.
         long seed =
-                new SplittableRandom(options.seed + Round.label(disturbances).hashCode()).nextLong();
+                new SplittableRandom(request.seed() + Round.label(disturbances).hashCode()).nextLong();
         return new Round(setup, disturbances, disturber, new Random(seed));
     }
 

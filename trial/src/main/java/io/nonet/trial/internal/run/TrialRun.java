@@ -33,13 +33,15 @@ public final class TrialRun {
     /** For the threads of an interrupted trial to heal their faults. */
     private static final long STOP_SECONDS = 20;
 
-    private final TrialOptions options;
+    private final TrialRequest request;
+    private final Function<Cluster, ParsedJobs> parser;
     private final Agenda agenda;
 
-    private TrialRun(TrialOptions options) {
-        this.options = options;
-        this.agenda = new Agenda(options.selection.all());
-        options.idleOptions()
+    private TrialRun(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Disturbance> together) {
+        this.parser = parser;
+        this.request = request;
+        this.agenda = new Agenda(request.selection().all(), together);
+        request.idleOptions()
                 .forEach(option -> agenda.notDone(
                         FindingType.INCONCLUSIVE, option + " was not used, since nothing disturbed the jobs."));
     }
@@ -57,9 +59,13 @@ public final class TrialRun {
             boolean hadTrouble,
             Substitutes substitutes) {}
 
-    /** See {@link Trial#run(List)}. */
-    public static TrialResult run(TrialOptions options, List<Cluster> clusters) {
-        TrialRun run = new TrialRun(options);
+    /**
+     * See {@link Trial#run(List)}.
+     *
+     * @param parser gives the jobs on a cluster
+     */
+    public static TrialResult run(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Cluster> clusters) {
+        TrialRun run = new TrialRun(request, parser, List.of());
         List<Part> parts = run.runAll(clusters.stream().map(TrialCluster::of).toList(), false);
         return run.result(parts, parts);
     }
@@ -67,13 +73,16 @@ public final class TrialRun {
     /**
      * The same on clusters that begin as soon as each is ready. What they may have spoilt for each other is then repeated.
      *
+     * @param together the disturbances that share a round
      * @param alone removes them all, and gives one more for these disturbances
      */
     public static TrialResult run(
-            TrialOptions options,
+            TrialRequest request,
+            ParsedJobs jobs,
+            List<Disturbance> together,
             List<? extends TrialCluster> clusters,
             Function<List<Disturbance>, TrialCluster> alone) {
-        TrialRun run = new TrialRun(options);
+        TrialRun run = new TrialRun(request, any -> jobs, together);
         List<Part> parts = run.runAll(clusters, clusters.size() > 1);
         List<Disturbance> rest = run.agenda.reopen();
         boolean failsEverywhere = parts.stream().allMatch(part -> part.ending().isPresent() && !part.hadTrouble());
@@ -98,9 +107,9 @@ public final class TrialRun {
         Timeline timeline = place.timeline();
         Part part;
         try {
-            ClusterTrial trial = new ClusterTrial(options, agenda, place, mayPutOff, result -> timeline.record(result)
+            ClusterTrial trial = new ClusterTrial(request, agenda, place, mayPutOff, result -> timeline.record(result)
                     .observation());
-            Optional<Ending> ending = trial.run();
+            Optional<Ending> ending = trial.run(parser);
             part = new Part(timeline, trial.results(), ending, trial.hadTrouble(), trial.substitutes());
         } catch (NotReadyException e) {
             if (!mayPutOff) {
@@ -144,7 +153,7 @@ public final class TrialRun {
         parts.stream().skip(1).flatMap(results).forEach(first::record);
         List<String> known = warnings.apply(parts.get(0)).toList();
         result.warnings().stream().filter(warning -> !known.contains(warning)).forEach(new Story(first)::warn);
-        if (!options.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
+        if (!request.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             first.record(new Check(
                             "the job survived every disturbance that took effect",
                             result.survived(),

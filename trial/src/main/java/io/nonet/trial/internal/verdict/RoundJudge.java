@@ -79,21 +79,33 @@ public final class RoundJudge {
     /** Which requests to the job of a result may fail, and why, in a few words. */
     public static String mayFail(RoundRecord round, JobTried result) {
         String id = result.details().orElseThrow().job();
-        boolean mayBeDown = round.jobs().stream()
-                .filter(job -> job.id().equals(id))
-                .map(job -> new RoundJudge(round, job))
-                .anyMatch(RoundJudge::asksALostSingle);
-        if (mayBeDown && round.limits().maxOutage().isEmpty()) {
-            return "all (single instance)";
-        }
-        return round.impact()
-                .mayFail(round.groups().stream().map(GroupRecord::group).anyMatch(round::isSingle), round.limits());
+        JobRecord job = round.jobs().stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+        return new RoundJudge(round, job).mayFail(result);
     }
 
-    private boolean asksALostSingle() {
-        return traffic.stream()
-                .anyMatch(some ->
-                        sharesALostSingle(groups().filter(some.probe()::reaches).toList()));
+    /** Of a job with several services it tells the rule that has decided. */
+    private String mayFail(JobTried result) {
+        Optional<Duration> maxOutage = round.limits().maxOutage();
+        if (FindingType.FAILED_REQUESTS.isIn(result) && impact.kind() != Kind.CRASH) {
+            return "none (no crash)";
+        }
+        if (FindingType.DEPENDENCY.isIn(result)) {
+            return "all, if answered";
+        }
+        if (maxOutage.isEmpty() && traffic.stream().anyMatch(some -> sharesALostSingle(groupsOf(some)))) {
+            return "all (single instance)";
+        }
+        boolean asksASingle = traffic.stream()
+                .anyMatch(some -> round.instances(some.probe()) == 1
+                        || !acceptedOutages(groupsOf(some)).isEmpty());
+        return impact.mayFail(asksASingle, round.limits());
+    }
+
+    private List<Group> groupsOf(Traffic some) {
+        return groups().filter(some.probe()::reaches).toList();
     }
 
     /** Whether the jobs can take the next disturbance as they are. */
@@ -395,7 +407,7 @@ public final class RoundJudge {
 
     private void judgeRequests(Traffic some) {
         ServiceProbe probe = some.probe();
-        List<Group> groups = groups().filter(probe::reaches).toList();
+        List<Group> groups = groupsOf(some);
         List<Finding> found = new ArrayList<>();
         some.noWrites()
                 .ifPresent(why -> findings.add(

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.SavedRounds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +33,22 @@ class PinnedVerdictsTest {
         assertThat(RoundJudge.verdicts(SavedRounds.read(name)))
                 .map(verdict -> line(name, verdict))
                 .isEqualTo(pinned);
+    }
+
+    /** The column must not say that requests may fail where that has failed the job, nor the opposite. */
+    @ParameterizedTest
+    @MethodSource("io.nonet.trial.internal.round.SavedRounds#names")
+    void whatMayFailAgreesWithTheVerdict(String name) throws IOException {
+        RoundRecord round = SavedRounds.read(name);
+
+        for (JobTried verdict : RoundJudge.verdicts(round)) {
+            boolean noneMay = RoundJudge.mayFail(round, verdict).startsWith("none");
+            if (verdict.verdict() == Verdict.PASSED && verdict.failedRequests().orElse(0) > 0) {
+                assertThat(noneMay).isFalse();
+            } else if (FindingType.FAILED_REQUESTS.isIn(verdict)) {
+                assertThat(noneMay).isEqualTo(round.impact().kind() != Kind.CRASH);
+            }
+        }
     }
 
     /** A round is saved only from a test that runs its disturbance on a cluster. */

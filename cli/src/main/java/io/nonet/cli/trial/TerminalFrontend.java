@@ -1,0 +1,58 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.Terminal;
+import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.test.TestInterrupt;
+import io.nonet.cli.test.UserCheck;
+import io.nonet.cluster.Cluster;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.TrialDisplay;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.JobCheck;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Shows the trials of {@code nonet try} on the terminal. */
+record TerminalFrontend(CliContext context, boolean isVerbose) implements Frontend {
+    @Override
+    public Frontend silent() {
+        return new TerminalFrontend(context.with(Terminal.silent()), isVerbose);
+    }
+
+    @Override
+    public TrialDisplay show(List<Disturbance> disturbances, int clusters) {
+        return new TrialProgress(context.terminal(), context.clock(), disturbances, isVerbose, clusters);
+    }
+
+    @Override
+    public <T> T guard(Optional<String> running, Runnable silence, Supplier<T> work) {
+        return TestInterrupt.guard(context, running, silence, work);
+    }
+
+    @Override
+    public Cluster open(String name) {
+        Cluster cluster = context.open(name);
+        FaultyCluster.requireNoFaults(cluster);
+        return cluster;
+    }
+
+    @Override
+    public JobCheck check(String command, Path folder) {
+        return new UserCheck(context.in(folder), command);
+    }
+
+    @Override
+    public InputStream input() {
+        return Terminal.input();
+    }
+
+    @Override
+    public String command(List<String> words) {
+        return "./nonet try " + HumanText.commandLine(words);
+    }
+}

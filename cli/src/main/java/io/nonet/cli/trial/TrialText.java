@@ -1,0 +1,150 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.command.Table;
+import io.nonet.cli.command.Terminal;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.findings.OutcomeWords;
+import io.nonet.reports.html.Survival;
+import io.nonet.reports.model.TrialSummary;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.run.TrialOutcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The result of a trial for a terminal: one sentence, the failures, and then the evidence.
+ *
+ * @param shown the name of a job file for the user
+ * @param isVerbose whether it also has what asks for nothing
+ */
+record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVerbose) {
+    List<String> lines() {
+        TrialResult result = outcome.result();
+        List<JobTried> tried = result.disturbances();
+        String sentence = "Result: " + OutcomeWords.result(outcome)
+                + (result.substitutes().standIns() ? ", with stand-ins" : "")
+                + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + ".";
+        // Scripts read by line.
+        List<String> lines = new ArrayList<>(
+                Table.wrap(sentence, Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
+        ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
+        lines.addAll(new FailureText(tried, shown, isVerbose).lines());
+        lines.addAll(questions(tried));
+        if (!tried.isEmpty()) {
+            lines.add("");
+            lines.addAll(table(tried, Terminal.textWidth()));
+            Survival.rule(tried).ifPresent(rule -> lines.addAll(Table.wrap(rule, Terminal.textWidth())));
+        }
+        lines.addAll(Paragraphs.list("Notes:", notes(tried)));
+        lines.addAll(Paragraphs.list("Assumed:", outcome.assumed()));
+        lines.addAll(Paragraphs.list("Made up:", result.substitutes().madeUp()));
+        lines.addAll(Paragraphs.list("Asked:", Survival.asked(tried)));
+        lines.addAll(Paragraphs.list("Not checked:", OutcomeWords.notChecked(outcome)));
+        lines.addAll(Paragraphs.list("Tried on:", isVerbose ? Survival.clusters(tried) : List.of()));
+        return lines;
+    }
+
+    private Stream<String> ofNoDisturbance() {
+        TrialResult result = outcome.result();
+        return result.disturbances().isEmpty()
+                ? Stream.of(result.reason())
+                : result.otherFindings().stream().map(Finding::text);
+    }
+
+    /** A paragraph for each result that is neither yes nor no. Those that say the same share one. */
+    private static List<String> questions(List<JobTried> tried) {
+        List<JobTried> open = tried.stream()
+                .filter(one -> !Survival.survived(one) && one.verdict() != Verdict.FAILED)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        byText(open, one -> Stream.of(subject(one, tried) + Survival.result(one) + ":\n" + one.reason()))
+                .forEach((text, labels) -> {
+                    lines.add("");
+                    lines.addAll(
+                            Table.wrap(labels + ", " + text.lines().findFirst().orElse(""), Terminal.textWidth()));
+                    text.lines().skip(1).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
+                });
+        return lines;
+    }
+
+    private static String subject(JobTried one, List<JobTried> tried) {
+        return Survival.hasSeveralJobs(tried) ? "job " + Survival.job(one) + ", " : "";
+    }
+
+    /** Each once, with its disturbances. */
+    private List<String> notes(List<JobTried> tried) {
+        List<String> notes = new ArrayList<>();
+        byText(tried, one -> notesOf(one)
+                        .map(text ->
+                                (Survival.hasSeveralJobs(tried) ? ", job " + Survival.job(one) : "") + ": " + text))
+                .forEach((text, labels) -> notes.add(labels + text));
+        return notes;
+    }
+
+    private Stream<String> notesOf(JobTried one) {
+        boolean hasFailed = one.verdict() == Verdict.FAILED;
+        Stream<String> found = one.findings().stream()
+                .filter(finding ->
+                        finding.kind().equals(Finding.NOTE) && !one.reason().contains(finding.text()))
+                .filter(finding -> switch (FindingType.gravityOf(finding)) {
+                    case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
+                    case DETAIL -> isVerbose;
+                    default -> true;
+                })
+                .map(Finding::text);
+        return Stream.concat(hasFailed ? Stream.empty() : Survival.singles(one).stream(), found);
+    }
+
+    /** Each text of some results, with the disturbances that have it. */
+    static Map<String, String> byText(List<JobTried> tried, Function<JobTried, Stream<String>> texts) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (JobTried one : tried) {
+            texts.apply(one)
+                    .distinct()
+                    .forEach(text -> labels.merge(text, one.disturbance(), (some, more) -> some + ", " + more));
+        }
+        return labels;
+    }
+
+    /** A narrow window loses columns from the right, which the paragraphs and the page have where they matter. */
+    static List<String> table(List<JobTried> tried, int width) {
+        Map<String, Function<JobTried, String>> columns = new LinkedHashMap<>();
+        columns.put("DISTURBANCE", JobTried::disturbance);
+        if (Survival.hasSeveralJobs(tried)) {
+            columns.put("JOB", Survival::job);
+        }
+        columns.put("SURVIVED", Survival::word);
+        int fewest = columns.size();
+        columns.put("REQUESTS FAILED", Survival::requests);
+        columns.put("MAY FAIL", Survival::mayFail);
+        columns.put("NO ANSWER FOR", row -> Survival.seconds(row.longestSilence()));
+        columns.put("BACK AFTER", Survival::backAfter);
+        if (tried.stream().anyMatch(one -> !one.leftOver().isEmpty())) {
+            columns.put("LEFT OVER", row -> Integer.toString(row.leftOver().size()));
+        }
+        for (int count = columns.size(); ; count--) {
+            List<Function<JobTried, String>> cells =
+                    List.copyOf(columns.values()).subList(0, count);
+            boolean isNarrow = width < Table.WIDTH;
+            Table table = new Table(columns.keySet().stream()
+                    .limit(count)
+                    .map(heading -> isNarrow ? heading.replaceFirst(" (?=\\w+$)", "\n") : heading)
+                    .toArray(String[]::new));
+            Survival.rows(tried)
+                    .forEach(row -> table.row(
+                            cells.stream().map(cell -> cell.apply(row)).toArray(String[]::new)));
+            List<String> lines = isNarrow ? table.lines(Integer.MAX_VALUE) : table.lines();
+            if (!isNarrow || count == fewest || lines.stream().allMatch(line -> line.length() <= width)) {
+                return lines;
+            }
+        }
+    }
+}

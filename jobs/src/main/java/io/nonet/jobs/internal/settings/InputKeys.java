@@ -1,0 +1,157 @@
+package io.nonet.jobs.internal.settings;
+
+import io.nonet.jobs.internal.settings.Key.Shape;
+import io.nonet.jobs.internal.settings.Setting.Given;
+import io.nonet.jobs.internal.settings.Setting.Source;
+import java.util.List;
+import java.util.Properties;
+
+/** The keys for what a job needs besides its file. {@code JobSettings} gives a file their values. */
+public final class InputKeys {
+    public static final Key VAR = Key.named(
+            "var",
+            "NAME=VALUE",
+            "A variable for the job file. Repeatable. The environment variable NOMAD_VAR_NAME works, too.");
+
+    public static final Key VAR_FILE =
+            Key.repeated("var-file", "FILE", "A file with variables for the job file. Repeatable.");
+
+    public static final Key KEY =
+            Key.named("key", "PATH=VALUE", "A Consul key that the job needs, such as shop/level=info. Repeatable.");
+
+    public static final Key KEY_FILE = Key.repeated(
+            "key-file",
+            "FILE",
+            "A file with such keys: lines PATH=VALUE, or the output of consul kv export. Repeatable.");
+
+    public static final Key NOMAD_VARIABLE = Key.named(
+            "nomad-variable",
+            "PATH/ITEM=VALUE",
+            "An item of a Nomad variable that the job needs, such as nomad/jobs/shop/password=…. Repeatable.");
+
+    public static final Key NOMAD_VARIABLE_FILE = Key.repeated(
+            "nomad-variable-file",
+            "FILE",
+            "A file with such items: lines PATH/ITEM=VALUE, or the output of nomad var get -out json. Repeatable.");
+
+    public static final Key VOLUME = Key.named(
+            "volume",
+            "NAME=FOLDER",
+            "The content of a host volume, or of a path that a task binds. The clients get a copy of the folder. Repeatable. Default: empty.");
+
+    public static final Key VOLUME_ON = Key.named(
+                    "volume-on",
+                    "NAME=WHERE",
+                    "Which clients have a volume: each (a copy of its own), one, or shared (as with NFS). Repeatable. Default: one for a host volume that a single instance of a service writes to, shared for a CSI volume, else each.")
+            .among(List.of("each", "one", "shared"));
+
+    public static final Key STAND_INS = Key.flag(
+            "stand-ins",
+            "Test the job file without the application: a small server runs in place of each task, and missing values are made up. Implies --offline.");
+
+    public static final Key REGISTRY_MIRROR = Key.text(
+            "registry-mirror",
+            "URL",
+            "A Docker Hub mirror for the clients, for images that your own Docker cannot pull.");
+
+    public static final Key REGISTRY_LOGIN =
+            Key.text("registry-login", "FILE", "A configuration of Docker with more logins. Your own need no option.");
+
+    public static final Key PROXY = Key.text("proxy", "URL", "The proxy through which the clients reach registries.");
+
+    public static final Key META =
+            Key.named("meta", "NAME=VALUE", "Metadata for dispatching a parameterized job. Repeatable.");
+
+    public static final Key PAYLOAD =
+            Key.text("payload", "FILE", "A file with the payload for dispatching a parameterized job.");
+
+    public static final Key SECRET = Key.named(
+            "secret", "PATH/KEY=VALUE", "A value of a secret in Vault, such as kv/shop/db/password=…. Repeatable.");
+
+    public static final Key SECRET_FILE = Key.repeated(
+            "secret-file",
+            "FILE",
+            "A file with such lines, or a JSON object with the keys and values of each path. Repeatable.");
+
+    public static final Key VAULT_POLICY = Key.named(
+            "vault-policy",
+            "NAME=FILE",
+            "The text of a Vault policy that the job names. Repeatable. Default: it may read what the job's templates read.");
+
+    public static final Key VAULT_SETUP = Key.text(
+            "vault-setup",
+            "SCRIPT",
+            "A Bash script with vault commands, for engines such as pki and database. It runs first, on Vault's node.");
+
+    public static final Key INTENTION = Key.repeated(
+            "intention",
+            "SOURCE:DESTINATION",
+            "Allow calls in the mesh, such as web:api; web:api=deny denies them, and * stands for all. Repeatable. Default: all are allowed, and with --acl none.");
+
+    public static final Key CONFIG_ENTRY =
+            Key.repeated("config-entry", "FILE", "A configuration entry, as for consul config write. Repeatable.");
+
+    public static final List<Key> ALL = List.of(
+            VAR,
+            VAR_FILE,
+            KEY,
+            KEY_FILE,
+            NOMAD_VARIABLE,
+            NOMAD_VARIABLE_FILE,
+            VOLUME,
+            VOLUME_ON,
+            STAND_INS,
+            REGISTRY_MIRROR,
+            REGISTRY_LOGIN,
+            PROXY,
+            META,
+            PAYLOAD,
+            SECRET,
+            SECRET_FILE,
+            VAULT_POLICY,
+            VAULT_SETUP,
+            INTENTION,
+            CONFIG_ENTRY);
+
+    private static final String PREFIX = "nonet.job.";
+
+    private InputKeys() {}
+
+    /** Their values as the system properties from which a scenario reads them. */
+    public static Properties toProperties(Settings settings) {
+        Properties properties = new Properties();
+        for (Setting setting : settings.all()) {
+            Key key = setting.key();
+            for (int i = 0; ALL.contains(key) && i < setting.values().size(); i++) {
+                Given given = setting.values().get(i);
+                String part =
+                        switch (key.shape()) {
+                            case NAMED -> "." + given.name();
+                            case REPEATED -> ".%02d".formatted(i);
+                            default -> "";
+                        };
+                properties.setProperty(PREFIX + key.name() + part, setting.absolute(given.text()));
+            }
+        }
+        return properties;
+    }
+
+    public static Settings fromProperties(Properties properties) {
+        return Settings.NONE.with(ALL.stream()
+                .map(key -> new Setting(key, 0, values(key, properties)))
+                .toList());
+    }
+
+    private static List<Given> values(Key key, Properties properties) {
+        boolean hasParts = key.shape() == Shape.NAMED || key.shape() == Shape.REPEATED;
+        String start = PREFIX + key.name() + (hasParts ? "." : "");
+        return properties.stringPropertyNames().stream()
+                .filter(name -> hasParts ? name.startsWith(start) : name.equals(start))
+                .sorted()
+                .map(name -> new Given(
+                        key.shape() == Shape.NAMED ? name.substring(start.length()) : "",
+                        Source.TEXT,
+                        properties.getProperty(name)))
+                .toList();
+    }
+}

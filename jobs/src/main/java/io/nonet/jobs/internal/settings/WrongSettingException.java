@@ -1,0 +1,19 @@
+package io.nonet.jobs.internal.settings;
+
+/** The value of a key is wrong, or does not go with another. */
+public final class WrongSettingException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String key;
+
+    /** One whose message names the option as the command line has it. */
+    public WrongSettingException(Key key, String message) {
+        super(message);
+        this.key = key.name();
+    }
+
+    /** The name of the key that is to blame. */
+    public String key() {
+        return key;
+    }
+}

@@ -1,0 +1,68 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.nonet</groupId>
+        <artifactId>nonet-parent</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+    <artifactId>nonet-pipeline</artifactId>
+    <name>Nonet pipeline</name>
+    <description>Takes job files and the jobs of nonet.yaml to their findings, for the command line. It has no API.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-topology</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-harness-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-chaos</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-reports</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-jobs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.github.java-diff-utils</groupId>
+            <artifactId>java-diff-utils</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.junit.jupiter</groupId>
+            <artifactId>junit-jupiter</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.assertj</groupId>
+            <artifactId>assertj-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-topology</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.tngtech.archunit</groupId>
+            <artifactId>archunit-junit5</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>

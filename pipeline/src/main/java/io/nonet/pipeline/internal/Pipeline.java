@@ -1,0 +1,240 @@
+package io.nonet.pipeline.internal;
+
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.launch.FittedJob;
+import io.nonet.pipeline.internal.launch.JobQueue;
+import io.nonet.pipeline.internal.launch.TrialRunner;
+import io.nonet.pipeline.internal.read.JobList;
+import io.nonet.pipeline.internal.read.ReadJob;
+import io.nonet.pipeline.internal.read.Refusal;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
+import io.nonet.trial.internal.fix.Fix;
+import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.ParsedJobs;
+import io.nonet.trial.internal.run.TrialOutcome;
+import io.nonet.trial.internal.run.TrialRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes jobs to their findings, whether they are files on the command line or jobs of {@code nonet.yaml}. Each depth is made of the same
+ * steps:
+ *
+ * <pre>
+ * read ─▶ fit ─▶ run ─▶ findings
+ * </pre>
+ *
+ * A dry run stops after the fit. A release is a request that has old versions. A fix repeats fit and run with copies of the files. Close
+ * it after one use.
+ */
+public final class Pipeline implements AutoCloseable {
+    private final JobList list;
+    private final Host host;
+    private final Frontend frontend;
+    private final OldFiles git = new OldFiles();
+
+    public Pipeline(JobList list, Frontend frontend) {
+        this.list = list;
+        this.host = list.host();
+        this.frontend = frontend;
+    }
+
+    /** Tells of each job whether it can run, and launches no cluster. */
+    public JobResults examineAll() {
+        JobResults results = new JobResults(list, true);
+        withParsers(readAll(results), results, (job, parser) -> results.examined(job.entry(), examine(job, parser)));
+        return results;
+    }
+
+    /** Tries each job on its own. What is wrong with one becomes its finding, and the others go on. */
+    public JobResults tryAll() {
+        JobResults results = new JobResults(list, false);
+        List<ReadJob> jobs = readAll(results);
+        Map<String, FittedJob> fitted = new ConcurrentHashMap<>();
+        withParsers(jobs, results, (job, parser) -> {
+            try {
+                ParsedJobs parsed = parse(job, parser, true);
+                boolean endsByItself = !job.request().onlyStarts()
+                        && parsed.jobs().stream().allMatch(one -> one.model().isBatch());
+                fitted.put(
+                        job.entry().name(),
+                        endsByItself
+                                ? fit(job.withoutDisturbances(), new ParsedJobs(parsed.jobs(), List.of()), List.of())
+                                : fit(job, parsed, List.of()));
+            } catch (JobFileException | WrongFileException | WrongSettingException e) {
+                refuse(job, parser, Story.reason(e), results);
+            }
+        });
+        new JobQueue(host, frontend, results)
+                .run(jobs.stream()
+                        .flatMap(job -> Stream.ofNullable(fitted.get(job.entry().name())))
+                        .toList());
+        return results;
+    }
+
+    /**
+     * Tries the only job, on clusters of its own.
+     *
+     * @param tell gets its outcome before any logs are saved
+     */
+    public JobResults tryOne(Consumer<TrialOutcome> tell) {
+        JobResults results = new JobResults(list, false);
+        ReadJob job = readOne();
+        Instant began = host.clock().instant();
+        TrialOutcome outcome = fitAndRun(job, List.of(), tell);
+        results.tried(job, outcome, Duration.between(began, host.clock().instant()));
+        return results;
+    }
+
+    /**
+     * The request of the only job, and the trial of any version of it.
+     *
+     * @param trial is for a {@link Fix}
+     */
+    public record Mending(TrialRequest request, Function<TrialRequest, TrialOutcome> trial) {}
+
+    public Mending mendOne() {
+        ReadJob job = readOne();
+        return new Mending(job.request(), copy -> fitAndRun(job.with(copy), List.of("--fix"), any -> {}));
+    }
+
+    private TrialOutcome fitAndRun(ReadJob job, List<String> moreWords, Consumer<TrialOutcome> tell) {
+        job.cluster().requireNodes(job.request().selection());
+        FittedJob fitted;
+        try {
+            fitted = fit(job, parse(job), moreWords);
+        } catch (JobFileException e) {
+            TrialOutcome refused = TrialOutcome.refused(job.request(), Story.reason(e));
+            tell.accept(refused);
+            return refused;
+        }
+        job.cluster()
+                .fitting()
+                .announce(fitted.cluster(), job.request().files().get(0).name());
+        return new TrialRunner(host, frontend, fitted).run(tell);
+    }
+
+    private List<ReadJob> readAll(JobResults results) {
+        List<ReadJob> jobs = new ArrayList<>();
+        for (JobEntry entry : list.jobs()) {
+            try {
+                if (list instanceof Repository repository && repository.passesOver(entry)) {
+                    results.notTried(entry, "It has a render command, which a dry run runs only with --render.");
+                } else {
+                    jobs.add(list.read(entry, git));
+                }
+            } catch (Refusal e) {
+                results.refused(entry, e);
+            }
+        }
+        return jobs;
+    }
+
+    private ReadJob readOne() {
+        try {
+            return list.read(list.jobs().get(0), git);
+        } catch (Refusal e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new JobFileException(Story.reason(e));
+        }
+    }
+
+    /** Jobs with the same version of Nomad share a parser. */
+    private void withParsers(List<ReadJob> jobs, JobResults results, BiConsumer<ReadJob, Parser> step) {
+        Map<Versions, List<ReadJob>> byVersion = jobs.stream()
+                .collect(Collectors.groupingBy(
+                        job -> Parser.versions(job.cluster().base()), LinkedHashMap::new, Collectors.toList()));
+        for (List<ReadJob> alike : byVersion.values()) {
+            Topology base = alike.get(0).cluster().base();
+            try {
+                host.buildImages(base);
+                try (Parser parser = new Parser(host, base)) {
+                    Parallel.forEach(Parser.AT_ONCE, alike, job -> step.accept(job, parser));
+                }
+            } catch (EnvironmentUnusableException e) {
+                // With one version it is not about a job.
+                if (byVersion.size() == 1) {
+                    throw e;
+                }
+                alike.forEach(job -> results.refused(job.entry(), FindingType.UNSUPPORTED, Story.reason(e)));
+            }
+        }
+    }
+
+    /** A running cluster parses for itself, since this computer may have no Docker then. */
+    private ParsedJobs parse(ReadJob job) {
+        if (job.cluster().running().isPresent()) {
+            return ParsedJobs.on(frontend.open(job.cluster().running().get()), job.request());
+        }
+        host.buildNonDefaultImages(job.cluster().base());
+        try (Parser parser = new Parser(host, job.cluster().base())) {
+            return parse(job, parser, job.request().onlyStarts());
+        }
+    }
+
+    private static ParsedJobs parse(ReadJob job, Parser parser, boolean withBatchJobs) {
+        job.cluster().fitting().requireUsable();
+        return ParsedJobs.of(
+                job.request(), files -> parser.read(files, job.cluster().base(), withBatchJobs));
+    }
+
+    /** @throws JobFileException if a job cannot run */
+    private FittedJob fit(ReadJob job, ParsedJobs parsed, List<String> moreWords) {
+        ClusterChoice choice = job.cluster();
+        choice.requireNodes(job.request().selection());
+        FittedCluster cluster = choice.running().isPresent()
+                ? new FittedCluster(choice.base(), List.of(), List.of())
+                : choice.fitting().fitted(choice.base(), parsed, job.request().onlyStarts());
+        return new FittedJob(
+                job,
+                parsed,
+                cluster,
+                launched -> frontend.command(Stream.concat(list.words(job, launched).stream(), moreWords.stream())
+                        .toList()));
+    }
+
+    private static List<DryRun> examine(ReadJob job, Parser parser) {
+        return parser.examine(
+                job.request().files(), job.cluster().base(), job.cluster().fitting());
+    }
+
+    /** By a dry run if that shows the same, so that a finding has the same words at all depths, by which it can be accepted. */
+    private static void refuse(ReadJob job, Parser parser, String reason, JobResults results) {
+        List<DryRun> runs = examine(job, parser);
+        if (runs.stream().allMatch(DryRun::canRun)) {
+            results.refused(job.entry(), FindingType.NOT_STARTED, reason);
+        } else {
+            results.examined(job.entry(), runs);
+        }
+    }
+
+    @Override
+    public void close() {
+        git.close();
+    }
+}

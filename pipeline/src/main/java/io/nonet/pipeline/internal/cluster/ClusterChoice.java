@@ -1,0 +1,92 @@
+package io.nonet.pipeline.internal.cluster;
+
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.run.Selection;
+import io.nonet.trial.internal.run.Shares;
+import io.nonet.trial.internal.run.TrialPlan;
+import java.util.Optional;
+
+/**
+ * Where a trial runs, as far as that is known before its jobs are.
+ *
+ * @param base the topology to launch, or that of the running cluster
+ * @param running the name of that; empty if new ones are launched
+ * @param parallel how many clusters the user wants
+ */
+public record ClusterChoice(Topology base, Optional<String> running, Optional<Integer> parallel, JobCluster fitting) {
+    public static final Key CLUSTER = Key.text(
+            "cluster", "NAME", "An existing cluster to run on. EVERYTHING IN IT IS REMOVED. Default: launch new ones.");
+
+    public static final Key PARALLEL = Key.text(
+            "parallel",
+            "N",
+            "Share the disturbances among N new clusters; 1 runs one after another on all nine nodes. Default: as many as this computer bears; 1 with --check. For the jobs of nonet.yaml, also how many are started at once.");
+
+    /** That of some settings. Throws a {@link WrongSettingException} if they do not go together. */
+    public static ClusterChoice of(Host host, Frontend frontend, Settings settings, TopologyChoice choice) {
+        JobCluster fitting = new JobCluster(host, settings, choice);
+        Optional<Integer> parallel = parallel(settings);
+        Optional<String> running = running(settings);
+        if (running.isEmpty()) {
+            return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, parallel, fitting);
+        }
+        choice.requireAtMostOfflineWith("--cluster");
+        fitting.requireNoOptions("with --cluster");
+        if (parallel.orElse(1) > 1) {
+            throw PARALLEL.wrong("expected without --cluster, since it launches its clusters");
+        }
+        Topology topology = frontend.open(running.get()).topology();
+        choice.requireOffline(topology);
+        return new ClusterChoice(topology, running, parallel, fitting);
+    }
+
+    /** The name is checked, since it becomes that of a folder. */
+    public static Optional<String> running(Settings settings) {
+        return settings.text(CLUSTER)
+                .map(name -> Topology.builder().name(name).build().name());
+    }
+
+    public static Optional<Integer> parallel(Settings settings) {
+        return settings.number(PARALLEL).map(number -> {
+            if (number < 1 || number > Shares.MOST_CLUSTERS) {
+                throw PARALLEL.wrong("expected a number from 1 to " + Shares.MOST_CLUSTERS + ", found " + number);
+            }
+            return number.intValue();
+        });
+    }
+
+    /**
+     * A layout or a running cluster skips the disturbances that it has too few nodes for, unless the user has named them. All other lacks
+     * are errors, which need no launch to show.
+     */
+    public void requireNodes(Selection selection) {
+        boolean isLayout = running.isPresent() || fitting.choice().choosesLayout();
+        String source = isLayout ? "the cluster" : fitting.choice().fileName().orElse("the topology");
+        if (base.nomadClients().isEmpty()) {
+            throw new WrongSettingException(
+                    TopologyKeys.CONFIG,
+                    source
+                            + " has no Nomad client to run a job on. Raise nomad-clients, or use --no-config for nine nodes.");
+        }
+        TrialPlan plan = TrialPlan.of(selection, base);
+        if (plan.skips().stream().anyMatch(skip -> skip.isNamed() || !isLayout)) {
+            throw new WrongSettingException(
+                    TopologyKeys.CONFIG,
+                    source + " has too few nodes: " + plan.lacks().orElseThrow()
+                            + ".\n  Add nodes, choose other disturbances with --against, or use "
+                            + (isLayout ? "--layout nine." : "--no-config for nine nodes."));
+        }
+    }
+
+    /** Whether Nonet chooses the nodes. */
+    public boolean mayShrink() {
+        return running.isEmpty()
+                && fitting.choice().leavesClientsOpen()
+                && !fitting.choice().choosesNodes();
+    }
+}

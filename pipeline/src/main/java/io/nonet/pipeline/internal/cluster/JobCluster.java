@@ -1,0 +1,151 @@
+package io.nonet.pipeline.internal.cluster;
+
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.junit.Story;
+import io.nonet.observe.FileErrors;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.scenarios.fit.ClusterFit;
+import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.topology.Topology;
+import io.nonet.topology.file.TopologyFile;
+import io.nonet.trial.internal.run.OldVersions;
+import io.nonet.trial.internal.run.ParsedJobs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Fits the cluster that the user has chosen to jobs. */
+public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
+    public static final Key ALLOW_PRIVILEGED = Key.flag(
+            "allow-privileged",
+            "Allow the privileged tasks and the capabilities that the jobs ask for. They reach this computer's kernel.");
+
+    public static final Key SAVE_TOPOLOGY =
+            Key.text("save-topology", "FILE", "Write the cluster that fits the jobs to a topology file, for --config.");
+
+    public static final List<Key> KEYS = List.of(ALLOW_PRIVILEGED, SAVE_TOPOLOGY);
+
+    private static final String SAVED = "# The cluster that Nonet assumed for ";
+
+    /**
+     * Refuses its keys.
+     *
+     * @param when such as {@code with --cluster}
+     */
+    public void requireNoOptions(String when) {
+        for (Key key : KEYS) {
+            if (settings.isOn(key)) {
+                throw key.wrong("has no effect " + when + ", since Nonet does not choose the clients then");
+            }
+        }
+    }
+
+    /** Refuses them if the user has chosen the clients. */
+    public void requireUsable() {
+        if (!choice.leavesClientsOpen()) {
+            requireNoOptions("with a topology file of your own");
+        }
+    }
+
+    /**
+     * The cluster that fits the jobs, or the user's with Vault and Connect if they need those.
+     *
+     * @param withBatchJobs whether these run, too
+     * @throws JobFileException if a job cannot run
+     */
+    public FittedCluster fitted(Topology base, ParsedJobs parsed, boolean withBatchJobs) {
+        List<AdaptedJob> jobs = withOldVersions(base, parsed);
+        List<AdaptedJob> running = Parser.running(jobs, withBatchJobs);
+        if (running.isEmpty()) {
+            PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
+        }
+        FittedCluster fitted = fitOrComplete(base, running);
+        if (!fitted.unmet().isEmpty()) {
+            String refusal = running.size() == 1
+                    ? Story.reason(running.get(0).refusal(fitted.unmet()))
+                    : "The jobs cannot run:\n  - " + String.join("\n  - ", fitted.unmet());
+            throw new JobFileException(Parser.withoutSecrets(jobs, refusal));
+        }
+        return new FittedCluster(
+                fitted.topology(),
+                fitted.assumed().stream()
+                        .map(line -> Parser.withoutSecrets(jobs, line))
+                        .toList(),
+                List.of());
+    }
+
+    /** Old versions never run beside the new ones, so they count only if they need something more. */
+    private List<AdaptedJob> withOldVersions(Topology base, ParsedJobs parsed) {
+        if (OldVersions.of(parsed.jobs(), parsed.old()).equals(parsed.jobs())) {
+            return parsed.jobs();
+        }
+        Topology ofNew =
+                fitOrComplete(base, Parser.running(parsed.jobs(), false)).topology();
+        FittedCluster ofOld = fitOrComplete(base, Parser.running(parsed.old(), false));
+        if (!ofOld.unmet().isEmpty()) {
+            throw OldVersions.unusable(
+                    Parser.withoutSecrets(parsed.old(), "It cannot run:\n  - " + String.join("\n  - ", ofOld.unmet())));
+        }
+        return ofOld.topology().equals(ofNew) ? parsed.jobs() : parsed.ofAllVersions();
+    }
+
+    private FittedCluster fitOrComplete(Topology base, List<AdaptedJob> jobs) {
+        return choice.leavesClientsOpen() ? fit(base, jobs) : ClusterFit.complete(base, jobs);
+    }
+
+    /** Fits a cluster to jobs, or checks them against the user's. */
+    public FittedCluster fit(Topology base, List<AdaptedJob> jobs) {
+        String architecture = host.engine().get().imageArchitecture(Parser.versions(base));
+        ClusterFit fit = ClusterFit.from(base, architecture.isEmpty() ? "amd64" : architecture);
+        if (settings.isOn(ALLOW_PRIVILEGED)) {
+            fit.allowingPrivileged();
+        }
+        if (choice.choosesNodes()) {
+            fit.keepingNodes();
+        }
+        return choice.leavesClientsOpen() ? fit.fit(jobs) : fit.check(jobs);
+    }
+
+    /** Prints what a cluster assumes, and saves it if that is asked for. */
+    public void announce(FittedCluster fitted, String job) {
+        fitted.assumed().forEach(line -> host.say("nonet: assumed: " + line));
+        save(fitted.topology(), job);
+    }
+
+    /** Builds the images of a cluster, and returns it with the user's own Vault. */
+    public Topology toLaunch(Topology topology) {
+        Topology launched = choice.withOwnVault(topology);
+        host.buildNonDefaultImages(launched);
+        return launched;
+    }
+
+    /** Does nothing without {@code --save-topology}. Replaces only a file that it has written. */
+    public void save(Topology topology, String job) {
+        if (!settings.has(SAVE_TOPOLOGY)) {
+            return;
+        }
+        Path saveTo = settings.path(SAVE_TOPOLOGY).orElseThrow();
+        Path file = host.folder().resolve(saveTo);
+        try {
+            if (Files.isRegularFile(file)
+                    && Files.size(file) > 0
+                    && !InputFile.text(file).startsWith(SAVED)) {
+                throw SAVE_TOPOLOGY.wrong(saveTo + " exists, and was not written by Nonet; choose another file");
+            }
+            Files.writeString(
+                    file,
+                    SAVED + job.replaceAll(".*/|\\p{Cc}", "") + ".\n"
+                            + TopologyFile.write(
+                                    topology.withName(Topology.nineNodes().name())));
+            host.say("nonet: wrote " + saveTo);
+        } catch (IOException e) {
+            throw new InputFile.WrongFileException("Cannot write " + saveTo + ": " + FileErrors.reason(e), e);
+        }
+    }
+}

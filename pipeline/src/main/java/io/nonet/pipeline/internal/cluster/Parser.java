@@ -1,0 +1,89 @@
+package io.nonet.pipeline.internal.cluster;
+
+import io.nonet.cluster.Parallel;
+import io.nonet.docker.LoneMachine;
+import io.nonet.junit.Story;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.scenarios.fit.ClusterFit;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
+import java.util.List;
+
+/** Has Nomad parse and validate job files, on a machine that belongs to no cluster. Thread-safe. */
+public final class Parser implements AutoCloseable {
+    /** How many jobs to give it at once. It is more than most computers have processors: a job with Connect waits for an election. */
+    public static final int AT_ONCE = 10;
+
+    private static final int VALIDATIONS_AT_ONCE = 4;
+
+    private final LoneMachine lone;
+
+    /** Starts one for all clusters that have the {@link #versions} of this one. Its image must exist. */
+    public Parser(Host host, Topology base) {
+        this.lone = host.engine().get().loneMachine(versions(base));
+    }
+
+    public static Versions versions(Topology topology) {
+        return topology.versions(topology.nomadServers().get(0));
+    }
+
+    /**
+     * The jobs of files that run together.
+     *
+     * @param withBatchJobs whether these will run, too
+     * @throws JobFileException if a file is wrong, or Nomad calls a job invalid that will run
+     */
+    public List<AdaptedJob> read(List<JobFile> files, Topology base, boolean withBatchJobs) {
+        List<AdaptedJob> jobs =
+                JobFile.together(files).stream().map(file -> read(file, base)).toList();
+        // One that lacks a variable is refused for that.
+        List<AdaptedJob> complete = running(jobs, withBatchJobs).stream()
+                .filter(job -> job.unset().isEmpty())
+                .toList();
+        Topology topology = ClusterFit.complete(base, complete).topology();
+        try {
+            Parallel.forEach(VALIDATIONS_AT_ONCE, complete, job -> job.requireValid(lone.machine(), topology));
+        } catch (JobFileException e) {
+            throw new JobFileException(withoutSecrets(jobs, Story.reason(e)));
+        }
+        return jobs;
+    }
+
+    private AdaptedJob read(JobFile file, Topology base) {
+        try {
+            return AdaptedJob.of(file, one -> one.parse(lone.machine(), base));
+        } catch (JobFileException e) {
+            throw new JobFileException(file.withoutSecrets(Story.reason(e)));
+        }
+    }
+
+    /** What each of some files tells by itself. */
+    public List<DryRun> examine(List<JobFile> files, Topology base, JobCluster cluster) {
+        return JobFile.together(files).stream()
+                .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs)))
+                .toList();
+    }
+
+    static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean withBatchJobs) {
+        return jobs.stream()
+                .filter(job -> withBatchJobs || !job.model().isBatch())
+                .toList();
+    }
+
+    static String withoutSecrets(List<AdaptedJob> jobs, String text) {
+        String hidden = text;
+        for (AdaptedJob job : jobs) {
+            hidden = job.file().withoutSecrets(hidden);
+        }
+        return hidden;
+    }
+
+    @Override
+    public void close() {
+        lone.close();
+    }
+}

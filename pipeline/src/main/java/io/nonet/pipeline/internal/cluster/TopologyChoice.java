@@ -1,0 +1,475 @@
+package io.nonet.pipeline.internal.cluster;
+
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.ACL;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.BINARIES;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.CLIENT_DISKS;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONFIG;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONNECT;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONSUL;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.LAYOUT;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.NOMAD;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONFIG;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONSUL;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.OFFLINE;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.PLAIN_API;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
+
+import io.nonet.cluster.VersionCheck;
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Layout;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.NodeVersion;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.Versions;
+import io.nonet.topology.file.TopologyFile;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The cluster that a user chooses by the {@link TopologyKeys}: a topology file, by default {@code nonet.yaml} in the working directory,
+ * and nodes, versions and settings that override the file's.
+ *
+ * <p>The first method that needs the file reads it, and says so on standard error if it is the default one. It also builds the image for
+ * {@code --binaries}. Such a method throws an exception if the file or an option is wrong.
+ */
+public final class TopologyChoice {
+    private static final List<String> OF_NODES = List.of(
+            "groups",
+            "consul-servers",
+            "nomad-servers",
+            "nomad-clients",
+            "node-names",
+            "datacenter",
+            "region",
+            "drivers",
+            "configuration");
+
+    private final Host host;
+    private final Settings settings;
+    private final Optional<TopologyChoice> lender;
+    private final Optional<Layout> layout;
+    private boolean offline;
+    private Optional<String> binaries;
+    private boolean isRead;
+    private Optional<ReadFile> file = Optional.empty();
+    /** The versions of the image that was built for {@code --binaries}. */
+    private Optional<Versions> own = Optional.empty();
+
+    /**
+     * A topology file.
+     *
+     * @param name for messages
+     * @param keys those that it sets
+     * @param isChosen whether {@code --config} names it as the cluster to use, and not for the jobs that it lists
+     */
+    private record ReadFile(Path path, String name, Topology topology, Set<String> keys, boolean isChosen) {}
+
+    public TopologyChoice(Host host, Settings settings) {
+        this(host, settings, Optional.empty());
+    }
+
+    private TopologyChoice(Host host, Settings settings, Optional<TopologyChoice> lender) {
+        this.host = host;
+        this.settings = settings;
+        this.lender = lender;
+        this.layout = settings.choice(LAYOUT, Layout.class);
+        this.offline = settings.isOn(OFFLINE) || settings.isOn(InputKeys.STAND_INS);
+        this.binaries = settings.text(BINARIES);
+    }
+
+    /** That of other settings. Unless those have a {@code --config} of their own, they use this one's file. */
+    public TopologyChoice with(Settings other) {
+        return new TopologyChoice(host, other, Optional.of(this));
+    }
+
+    /** Those of {@code nonet.yaml} and {@code nonet.yml} that are in a folder, even as a broken link. The first one counts. */
+    public static List<Path> defaultFiles(Path folder) {
+        return Stream.of("nonet.yaml", "nonet.yml")
+                .map(folder::resolve)
+                .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    /** The file that they would read, if any. Does not read it. */
+    public Optional<Path> path() {
+        if (settings.isOn(NO_CONFIG)) {
+            return Optional.empty();
+        }
+        return settings.path(CONFIG).map(host.folder()::resolve).or(() -> defaultFiles(host.folder()).stream()
+                .findFirst());
+    }
+
+    /** Whether the command line asks for a certain cluster. A {@code nonet.yaml} alone does not. */
+    public boolean areGiven() {
+        return choosesFileOrVersions() || !shapeWords().isEmpty();
+    }
+
+    private boolean choosesFileOrVersions() {
+        return binaries.isPresent() || Stream.of(CONFIG, CONSUL, NOMAD).anyMatch(settings::has);
+    }
+
+    /** The options that choose nodes and settings, as words of a command line. */
+    public List<String> shapeWords() {
+        return wordsOf(LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
+    }
+
+    /** Those that choose nodes. */
+    public List<String> nodeWords() {
+        return wordsOf(LAYOUT, NO_CONSUL);
+    }
+
+    private List<String> wordsOf(Key... keys) {
+        Settings all = offline ? settings.with(OFFLINE, "true") : settings;
+        return all.words(Stream.of(keys).filter(all::isOn).toList());
+    }
+
+    /** Whether an option or the file chooses a layout, groups of nodes, or Nomad alone. */
+    public boolean choosesLayout() {
+        return !nodeWords().isEmpty()
+                || read().filter(found -> !Collections.disjoint(found.keys(), List.of("layout", "groups", "consul")))
+                        .isPresent();
+    }
+
+    /** Whether an option or the file names a layout. */
+    public boolean choosesNodes() {
+        return layout.isPresent()
+                || read().filter(found -> found.keys().contains("layout")).isPresent();
+    }
+
+    /** Whether Nonet may choose the settings of the clients: no topology was chosen with {@code --config}, and {@code nonet.yaml} says nothing about them. */
+    public boolean leavesClientsOpen() {
+        return read().filter(found -> found.isChosen() || !Collections.disjoint(found.keys(), OF_NODES))
+                .isEmpty();
+    }
+
+    /** Checks that a running cluster is offline if the command line asks for that. */
+    public void requireOffline(Topology running) {
+        if (offline && !running.offline()) {
+            throw OFFLINE.wrong("cluster " + running.name() + " is not offline; launch one with ./nonet up --offline");
+        }
+    }
+
+    /** As if the command line had {@code --offline}. */
+    public void goOffline() {
+        offline = true;
+    }
+
+    /** Checks that the command line asks for no new cluster, since this option chooses a running one. */
+    public void requireNoneWith(String option) {
+        requireNone(shapeWords(), option);
+    }
+
+    /** The same, but leaves {@code --offline} to {@link #requireOffline}. */
+    public void requireAtMostOfflineWith(String option) {
+        requireNone(
+                shapeWords().stream().filter(word -> !word.equals("--offline")).toList(), option);
+    }
+
+    private void requireNone(List<String> shape, String option) {
+        if (!shape.isEmpty()) {
+            throw new WrongSettingException(
+                    LAYOUT,
+                    String.join(" ", shape) + ": expected without " + option
+                            + ", since that cluster has its nodes and settings");
+        }
+        if (choosesFileOrVersions()) {
+            throw new WrongSettingException(
+                    CONFIG,
+                    "--config, --consul, --nomad, --binaries: expected without " + option
+                            + ", since that cluster has its nodes and versions");
+        }
+    }
+
+    /** The value of {@code --binaries}. */
+    public Optional<String> binaries() {
+        return binaries;
+    }
+
+    /** For {@code up} on DigitalOcean, where {@code --binaries} takes a word instead of a folder. */
+    public void ignoreBinaries() {
+        binaries = Optional.empty();
+    }
+
+    /** The name of the topology file, for messages; empty if none is used. */
+    public Optional<String> fileName() {
+        return read().map(ReadFile::name);
+    }
+
+    /** The topology as the file has it, without the options; empty if no file is used. */
+    public Optional<Topology> inFile() {
+        return read().map(ReadFile::topology);
+    }
+
+    /** Whether the file or an option chooses a version of this agent, even if that is the default version. */
+    public boolean chooses(Agent agent) {
+        return read().filter(found -> found.keys().contains("versions." + agent.label()))
+                        .isPresent()
+                || !versions(agent).isEmpty();
+    }
+
+    /**
+     * The topology to launch: the file's, else nine nodes, with what the options choose.
+     *
+     * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
+     */
+    public Topology topology() {
+        Topology inFile = inFile().orElseGet(Topology::nineNodes);
+        if (settings.isOn(NO_CONSUL) && settings.has(CONSUL)) {
+            throw CONSUL.wrong("expected without --no-consul");
+        }
+        TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL));
+        return usable(withOptions(layout.map(builder::layout).orElse(builder).build()));
+    }
+
+    /**
+     * Like {@link #topology}, for a cluster that a command launches for itself. It can run beside the one of {@code nonet up}, since it has
+     * neither the file's name nor its subnet.
+     */
+    public Topology temporary(String name) {
+        return topology().toBuilder().name(name).anySubnet().build();
+    }
+
+    /**
+     * The nodes that a test needs, with the versions, ACLs, plain API and agents' configuration of the file and the options. An agent
+     * for which nothing is {@linkplain #chooses chosen} keeps its version.
+     *
+     * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
+     */
+    public Topology applyTo(Topology needed) {
+        return usable(withOptions(read().map(found -> withFile(needed, found)).orElse(needed)));
+    }
+
+    /**
+     * The options that launch this topology again, as words of a command line. They name the file's versions, too, since the file may
+     * change.
+     *
+     * @param launched what another method has returned
+     */
+    public List<String> words(Topology launched) {
+        List<String> words = new ArrayList<>(wordsOf(NO_CONFIG));
+        file.ifPresent(found -> words.addAll(List.of("--config", found.path().toString())));
+        words.addAll(shapeWords());
+        if (launched.vault() && ownVault().isPresent()) {
+            words.removeIf(word -> word.startsWith("--vault"));
+            words.add("--vault=" + launched.vaultVersion());
+        }
+        for (Agent agent : launched.agents()) {
+            words.addAll(words(agent, file.isPresent() ? versions(agent, launched) : versions(agent)));
+        }
+        return words;
+    }
+
+    /** What the typed command line needs in addition to launch this topology again, even if the file changes. */
+    public List<String> untypedWords(Topology launched) {
+        if (file.isEmpty()) {
+            return List.of();
+        }
+        List<String> words = new ArrayList<>(
+                !settings.has(CONFIG) ? List.of("--config", file.get().path().toString()) : List.of());
+        for (Agent agent : launched.agents()) {
+            if (given(agent).stream().allMatch(version -> version.contains("=")) && !hasOwnProgram(agent)) {
+                words.addAll(words(agent, versions(agent, launched)));
+            }
+        }
+        return words;
+    }
+
+    private static List<String> words(Agent agent, List<String> versions) {
+        return versions.stream()
+                .flatMap(version -> Stream.of("--" + agent.label(), version))
+                .toList();
+    }
+
+    private Optional<ReadFile> read() {
+        if (!isRead) {
+            file = readFile();
+            if (ownVault().isEmpty() || Stream.of(Agent.values()).anyMatch(this::hasOwnProgram)) {
+                own = binaries.map(folder -> buildOwnImage(Path.of(folder)));
+            }
+            isRead = true;
+        }
+        return file;
+    }
+
+    private Optional<ReadFile> readFile() {
+        if (settings.has(CONFIG)) {
+            Path config = settings.path(CONFIG).orElseThrow();
+            if (settings.isOn(NO_CONFIG)) {
+                throw NO_CONFIG.wrong("expected without --config");
+            }
+            return Optional.of(parse(host.folder().resolve(config), config.toString(), true));
+        }
+        if (lender.isPresent()) {
+            return lender.get().read();
+        }
+        List<Path> found = settings.isOn(NO_CONFIG) ? List.of() : defaultFiles(host.folder());
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = found.get(0).getFileName().toString();
+        host.say("nonet: using " + name + " from this folder; " + NO_CONFIG.option() + " ignores it");
+        if (found.size() > 1) {
+            host.say("nonet: warning: " + found.get(1).getFileName() + " is ignored; keep one of both");
+        }
+        return Optional.of(parse(found.get(0), name, false));
+    }
+
+    private static ReadFile parse(Path path, String name, boolean isNamed) {
+        String text = InputFile.text(path);
+        UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
+        Set<String> keys = TopologyFile.keys(name, text, files);
+        return new ReadFile(path, name, TopologyFile.parse(name, text, files), keys, isNamed && !keys.contains("jobs"));
+    }
+
+    private Versions buildOwnImage(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw BINARIES.wrong("expected a folder with consul, nomad or both, found " + folder);
+        }
+        Optional<String> ofConsul = versionInOwnImage(Agent.CONSUL);
+        Optional<String> ofNomad = versionInOwnImage(Agent.NOMAD);
+        return host.engine().get().prepare(folder, ofConsul, ofNomad, host::say);
+    }
+
+    /** The user's own program replaces the file's version; the other agent keeps it. */
+    private Optional<String> versionInOwnImage(Agent agent) {
+        List<String> versions = given(agent).isEmpty() && !hasOwnProgram(agent)
+                ? file.map(found -> versions(agent, found.topology())).orElse(List.of())
+                : given(agent);
+        if (versions.size() > 1 || versions.stream().anyMatch(version -> version.contains("="))) {
+            throw key(agent)
+                    .wrong("expected one version for all nodes, since --binaries is given, found "
+                            + String.join(", ", versions));
+        }
+        return versions.stream().findFirst();
+    }
+
+    private boolean hasOwnProgram(Agent agent) {
+        return binaries.filter(folder -> Files.isRegularFile(Path.of(folder, agent.label())))
+                .isPresent();
+    }
+
+    private List<String> given(Agent agent) {
+        return settings.texts(key(agent));
+    }
+
+    private static Key key(Agent agent) {
+        return agent == Agent.CONSUL ? CONSUL : NOMAD;
+    }
+
+    /** The versions of the options, each in the form that {@link Topology#withVersion} takes. */
+    private List<String> versions(Agent agent) {
+        return own.map(image -> List.of(image.of(agent))).orElse(given(agent));
+    }
+
+    /** The versions of a topology, in the same form. */
+    private static List<String> versions(Agent agent, Topology topology) {
+        return Stream.concat(
+                        Stream.of(topology.versions().of(agent)),
+                        topology.nodeVersions().stream()
+                                .filter(other -> other.agent() == agent)
+                                .map(NodeVersion::toString))
+                .toList();
+    }
+
+    private static Topology withFile(Topology needed, ReadFile file) {
+        Topology source = file.topology();
+        Topology changed = needed.toBuilder()
+                .acl(needed.acl() || source.acl())
+                .plainApi(needed.plainApi() || source.plainApi())
+                .offline(needed.offline() || source.offline())
+                .connect(needed.connect() || source.connect())
+                .clientDisks(needed.clientDisks() || source.clientDisks())
+                .vault(needed.vault() || source.vault())
+                .vaultVersion(source.vaultVersion())
+                .configuration(source.configuration().toArray(ConfigurationFile[]::new))
+                .build();
+        for (Agent agent : Agent.values()) {
+            if (file.keys().contains("versions." + agent.label())) {
+                changed = changed.withVersion(agent, source.versions().of(agent));
+            }
+        }
+        for (NodeVersion other : source.nodeVersions()) {
+            Optional<String> where = counterpart(other.where(), source, needed);
+            if (where.isPresent()) {
+                changed = changed.withVersion(other.agent(), where.get() + "=" + other.version());
+            }
+        }
+        return changed;
+    }
+
+    /** A role stays as it is. A node becomes that of the same role and number in the other topology, if there is one. */
+    private static Optional<String> counterpart(String where, Topology source, Topology other) {
+        for (NodeSpec node : source.nodes()) {
+            if (node.name().equals(where)) {
+                return other.nodes(node.role()).stream()
+                        .skip(source.nodes(node.role()).indexOf(node))
+                        .findFirst()
+                        .map(NodeSpec::name);
+            }
+        }
+        return Optional.of(where);
+    }
+
+    private Topology withOptions(Topology topology) {
+        Topology changed = topology.toBuilder()
+                .acl(topology.acl() || settings.isOn(ACL))
+                .plainApi(topology.plainApi() || settings.isOn(PLAIN_API))
+                .offline(topology.offline() || offline)
+                .connect(topology.connect() || settings.isOn(CONNECT))
+                .clientDisks(topology.clientDisks() || settings.isOn(CLIENT_DISKS))
+                .vault(topology.vault() || settings.isOn(VAULT))
+                .vaultVersion(settings.text(VAULT)
+                        .filter(text -> !text.matches("(?i)true|false|"))
+                        .orElse(topology.vaultVersion()))
+                .build();
+        for (Agent agent : Agent.values()) {
+            for (String asked : versions(agent)) {
+                try {
+                    changed = changed.withVersion(agent, asked);
+                } catch (TopologyException e) {
+                    throw key(agent).wrong("expected " + e.expected() + ", found " + e.found());
+                }
+            }
+        }
+        return changed;
+    }
+
+    private Topology usable(Topology topology) {
+        VersionCheck.requireUsable(topology);
+        return withOwnVault(topology);
+    }
+
+    /** The same cluster with the program in {@code --binaries}, if it has Vault and there is one. */
+    public Topology withOwnVault(Topology topology) {
+        return ownVault()
+                .filter(any -> topology.vault())
+                .map(program -> topology.toBuilder()
+                        .vaultVersion(host.engine().get().prepareVault(program, host::say))
+                        .build())
+                .orElse(topology);
+    }
+
+    private Optional<Path> ownVault() {
+        return binaries().stream()
+                .flatMap(folder -> Stream.of(Path.of(folder, "vault"), Path.of(folder, "bao")))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+}

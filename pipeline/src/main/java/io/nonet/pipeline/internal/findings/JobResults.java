@@ -1,0 +1,165 @@
+package io.nonet.pipeline.internal.findings;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.junit.Story;
+import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.read.JobList;
+import io.nonet.pipeline.internal.read.ReadJob;
+import io.nonet.pipeline.internal.read.Refusal;
+import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.reports.model.JobFinding.Place;
+import io.nonet.reports.model.JobReport;
+import io.nonet.reports.model.JobReport.Status;
+import io.nonet.reports.model.RepositoryReport;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.trial.internal.run.TrialOutcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Collects the results of jobs. For those of a repository it prints a line as each has run. Thread-safe. */
+public final class JobResults {
+    private final JobList list;
+    private final Optional<Repository> repository;
+    private final Host host;
+    private final boolean isDryRun;
+    /** Nobody asks Git for lines that no output has. */
+    private final Map<String, Supplier<JobReport>> pending = new HashMap<>();
+
+    private final Map<String, JobReport> reports = new HashMap<>();
+    private final Map<String, TrialOutcome> trials = new HashMap<>();
+    private final Map<String, List<DryRun>> dryRuns = new HashMap<>();
+    private Optional<Path> root = Optional.empty();
+    private Optional<Changes> changes = Optional.empty();
+    private Instant lastLine;
+
+    public JobResults(JobList list, boolean isDryRun) {
+        this.list = list;
+        this.repository = list instanceof Repository listed ? Optional.of(listed) : Optional.empty();
+        this.host = list.host();
+        this.isDryRun = isDryRun;
+        this.lastLine = host.clock().instant();
+    }
+
+    /** That of the Git repository; the places of findings start there. */
+    public synchronized Path root() {
+        if (root.isEmpty()) {
+            root = Optional.of(Changes.root(host.folder()));
+            changes = repository.isPresent() ? repository.get().changes() : Changes.uncommitted(host.folder());
+        }
+        return root.orElseThrow();
+    }
+
+    private JobFindings findings(JobEntry entry, List<String> notChecked) {
+        Path top = root();
+        FindingPlaces places = new FindingPlaces(
+                top,
+                host.folder(),
+                entry.files().stream().map(host.folder()::resolve).toList(),
+                entry.render().isPresent(),
+                repository.map(listed -> place(listed, entry.line())),
+                changes);
+        return new JobFindings(
+                entry.name(), places, entry.accepted(), isDryRun ? JobReport.DRY_RUN : JobReport.START, notChecked);
+    }
+
+    private Place place(Repository listed, int line) {
+        return new Place(root().relativize(listed.file().path()).toString(), line);
+    }
+
+    public void notTried(JobEntry entry, String why) {
+        add(entry, () -> findings(entry, List.of()).notTried(why));
+    }
+
+    public synchronized void refused(JobEntry entry, Refusal refusal) {
+        if (repository.isEmpty()) {
+            dryRuns.put(
+                    entry.name(), List.of(DryRun.refused(entry.files().get(0).toString(), Story.reason(refusal))));
+        }
+        add(entry, () -> findings(entry, List.of()).refused(refusal));
+    }
+
+    public void refused(JobEntry entry, FindingType type, String reason) {
+        add(entry, () -> findings(entry, List.of()).refused(type, reason));
+    }
+
+    public synchronized void examined(JobEntry entry, List<DryRun> runs) {
+        dryRuns.put(entry.name(), runs);
+        add(entry, () -> findings(entry, List.of()).of(runs));
+    }
+
+    public synchronized void tried(ReadJob job, TrialOutcome outcome, Duration took) {
+        String name = job.entry().name();
+        trials.put(name, outcome);
+        if (repository.isPresent()) {
+            outcome.result()
+                    .warnings()
+                    .forEach(warning -> host.say("nonet: warning: " + VisibleText.of(name) + ": " + warning));
+        }
+        add(job.entry(), () -> findings(job.entry(), job.notChecked()).of(outcome, took));
+    }
+
+    private synchronized void add(JobEntry entry, Supplier<JobReport> report) {
+        pending.put(entry.name(), report);
+        if (repository.isPresent() && !isDryRun) {
+            JobReport job = requireNonNull(reports().get(entry.name()));
+            lastLine = host.clock().instant();
+            host.say("[" + reports.size() + "/" + list.jobs().size() + "] " + VisibleText.of(job.name()) + ": "
+                    + job.result() + (job.status() == Status.ACCEPTED ? " (accepted)" : "")
+                    + (job.took().isZero() ? "" : ", " + job.took().toSeconds() + " s"));
+        }
+    }
+
+    private Map<String, JobReport> reports() {
+        pending.forEach((name, report) -> reports.put(name, report.get()));
+        pending.clear();
+        return reports;
+    }
+
+    public synchronized boolean hasBeenSilentFor(Duration time) {
+        return lastLine.plus(time).isBefore(host.clock().instant());
+    }
+
+    /** Whether a job has no verdict, for a reason that is not its own. */
+    public synchronized boolean isUnexplained(ReadJob job) {
+        return requireNonNull(reports().get(job.entry().name())).findings().stream()
+                .anyMatch(finding -> finding.id().equals(FindingType.INCONCLUSIVE.id()));
+    }
+
+    public synchronized Optional<TrialOutcome> trialOf(String job) {
+        return Optional.ofNullable(trials.get(job));
+    }
+
+    public synchronized Optional<List<DryRun>> dryRunsOf(String job) {
+        return Optional.ofNullable(dryRuns.get(job));
+    }
+
+    /** Call it once all have their results. */
+    public synchronized RepositoryReport report() {
+        Map<String, JobReport> all = reports();
+        if (repository.isEmpty()) {
+            return new RepositoryReport(
+                    list.jobs().stream()
+                            .map(entry -> requireNonNull(all.get(entry.name())))
+                            .toList(),
+                    List.of());
+        }
+        Repository listed = repository.get();
+        UnusedAccepts unused = new UnusedAccepts(listed.file().jobs(), listed.given(), all);
+        return new RepositoryReport(
+                list.jobs().stream()
+                        .map(entry -> unused.addTo(entry, line -> place(listed, line)))
+                        .toList(),
+                listed.notes());
+    }
+}

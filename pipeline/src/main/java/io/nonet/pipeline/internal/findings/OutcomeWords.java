@@ -1,0 +1,36 @@
+package io.nonet.pipeline.internal.findings;
+
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.reports.html.Survival;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.run.TrialOutcome;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What all outputs say of a trial as a whole. */
+public final class OutcomeWords {
+    private OutcomeWords() {}
+
+    /** Such as {@code not survived}. */
+    public static String result(TrialOutcome outcome) {
+        TrialResult result = outcome.result();
+        if (outcome.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
+            return result.survived() ? "healthy" : "not healthy";
+        }
+        List<JobTried> tried = result.disturbances();
+        boolean unchecked = !tried.isEmpty() && tried.stream().allMatch(JobTried::cameBackUnchecked);
+        return unchecked ? Survival.UNCHECKED : Survival.result(result.verdict());
+    }
+
+    public static List<String> notChecked(TrialOutcome outcome) {
+        TrialResult result = outcome.result();
+        Set<String> gaps = new LinkedHashSet<>(result.substitutes().notChecked());
+        gaps.addAll(Survival.notChecked(result.disturbances()));
+        if (outcome.onlyStarts() && result.survived()) {
+            gaps.add("whether the job survives anything: nothing disturbed it, and it got no request");
+        }
+        return List.copyOf(gaps);
+    }
+}

@@ -1,0 +1,40 @@
+package io.nonet.pipeline.internal.host;
+
+import io.nonet.observe.FileErrors;
+import io.nonet.topology.file.TextDecoder;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads files that are named on the command line. */
+public final class InputFile {
+    private InputFile() {}
+
+    /** The text of a file. Throws a {@link WrongFileException} if it cannot be read as text. */
+    public static String text(Path file) {
+        try {
+            return TextDecoder.decode(Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            throw new WrongFileException("There is no file " + file + ".", e);
+        } catch (CharacterCodingException e) {
+            throw new WrongFileException("The file " + file + " is not a text file.", e);
+        } catch (IOException e) {
+            throw new WrongFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** A file that is named on the command line cannot be read or written. */
+    public static final class WrongFileException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public WrongFileException(String problem) {
+            super(problem);
+        }
+
+        public WrongFileException(String problem, Throwable cause) {
+            super(problem, cause);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.nonet.pipeline.internal.host;
+
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Timeline;
+import io.nonet.scenarios.trial.Disturbance;
+import java.util.List;
+
+/** Shows how far a trial is. Thread-safe. */
+public interface TrialDisplay {
+    /** Follows the steps of one more cluster, which takes these disturbances. */
+    Lane follow(Timeline timeline, List<Disturbance> share);
+
+    /** That of one cluster. */
+    interface Lane {
+        void begins(List<Disturbance> round);
+
+        void ends();
+    }
+
+    /** A disturbance has its result for each job. */
+    void tried(Disturbance disturbance, List<JobTried> results);
+
+    void passesOver(Disturbance disturbance, String why);
+
+    /** Call it several times a second. */
+    void tick();
+
+    /** Shows nothing more. Safe to repeat. */
+    void end();
+}

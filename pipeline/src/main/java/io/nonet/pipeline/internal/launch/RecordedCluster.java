@@ -1,0 +1,109 @@
+package io.nonet.pipeline.internal.launch;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Parallel;
+import io.nonet.junit.ClusterRun;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.RunFolder;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.host.TrialDisplay;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.run.TrialCluster;
+import java.util.List;
+import java.util.Optional;
+
+/** One cluster of {@code nonet try}, with its run and its lines on the screen. */
+final class RecordedCluster implements TrialCluster {
+    private final ClusterRun run;
+    private final boolean isNew;
+    private final List<Disturbance> share;
+    private final LaunchOrder.Turn turn;
+    private final TrialDisplay progress;
+    private final TrialDisplay.Lane lane;
+    private volatile Optional<Ending> verdict = Optional.empty();
+
+    /** @param isNew whether it is launched for the trial */
+    RecordedCluster(
+            ClusterRun run, boolean isNew, List<Disturbance> share, LaunchOrder.Turn turn, TrialDisplay progress) {
+        this.turn = turn;
+        this.isNew = isNew;
+        this.run = run;
+        this.share = share;
+        this.progress = progress;
+        this.lane = progress.follow(run.timeline(), share);
+    }
+
+    RunFolder folder() {
+        return run.folder();
+    }
+
+    @Override
+    public Timeline timeline() {
+        return run.timeline();
+    }
+
+    @Override
+    public Cluster start() {
+        return turn.take(this::borrow);
+    }
+
+    private synchronized Cluster borrow() {
+        // An error on another cluster interrupts this thread, which could then not take back half a launch.
+        return isNew ? Parallel.map(List.of(run), ClusterRun::borrow).get(0) : run.borrow();
+    }
+
+    @Override
+    public boolean takes(Disturbance disturbance) {
+        return share.contains(disturbance);
+    }
+
+    @Override
+    public void begins(List<Disturbance> round) {
+        lane.begins(round);
+    }
+
+    @Override
+    public void tried(Disturbance disturbance, List<JobTried> results) {
+        progress.tried(disturbance, results);
+    }
+
+    @Override
+    public void passesOver(Disturbance disturbance, String why) {
+        progress.passesOver(disturbance, why);
+    }
+
+    @Override
+    public void ends(Ending own) {
+        verdict = Optional.of(own);
+        lane.ends();
+    }
+
+    /** On what ran here; empty until that has ended. */
+    Optional<Ending> verdict() {
+        return verdict;
+    }
+
+    /** Saves the logs unless all was survived here, and removes the cluster. Its run goes on. Safe to repeat. */
+    void remove() {
+        run.giveBack(!hasPassed());
+    }
+
+    /** Ends the run, too, and resets a cluster that was not launched for it. */
+    synchronized void close(Ending ending) {
+        try (run) {
+            try {
+                if (hasPassed()) {
+                    run.giveBack(false);
+                }
+            } finally {
+                run.finish(ending.verdict(), ending.reason());
+            }
+        }
+    }
+
+    private boolean hasPassed() {
+        return verdict.filter(own -> own.verdict() == Verdict.PASSED).isPresent();
+    }
+}

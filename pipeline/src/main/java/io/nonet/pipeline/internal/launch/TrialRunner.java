@@ -1,0 +1,239 @@
+package io.nonet.pipeline.internal.launch;
+
+import io.nonet.chaos.workload.RepeatedWork;
+import io.nonet.cluster.Parallel;
+import io.nonet.cluster.ShutdownHook;
+import io.nonet.jobs.internal.image.TaskImages;
+import io.nonet.junit.ClusterRun;
+import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.findings.Pages;
+import io.nonet.pipeline.internal.host.ErrorKind;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.TrialDisplay;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.run.TrialOutcome;
+import io.nonet.trial.internal.run.TrialOutcome.End;
+import io.nonet.trial.internal.run.TrialRequest;
+import io.nonet.trial.internal.run.TrialRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
+public final class TrialRunner {
+    private static final Duration TICK = Duration.ofMillis(250);
+
+    private final Host host;
+    private final Frontend frontend;
+    private final FittedJob fitted;
+    private final TrialRequest request;
+    private final Optional<String> running;
+    private final Optional<KeptClusters> kept;
+    private final TrialLayout layout;
+    private final String command;
+    private final List<String> jobs;
+    private final TrialDisplay progress;
+    private final List<RecordedCluster> clusters = new ArrayList<>();
+
+    /** Prepares a trial that removes the clusters which it launches. */
+    public TrialRunner(Host host, Frontend frontend, FittedJob fitted) {
+        this(host, frontend, fitted, fitted.cluster().topology(), Optional.empty());
+    }
+
+    /**
+     * @param topology the job's own, or one on which it runs in the same way
+     * @param kept the clusters that it shares with other trials
+     */
+    TrialRunner(Host host, Frontend frontend, FittedJob fitted, Topology topology, Optional<KeptClusters> kept) {
+        ClusterChoice choice = fitted.job().cluster();
+        this.host = host;
+        this.frontend = frontend;
+        this.fitted = fitted;
+        this.request = fitted.request();
+        this.running = choice.running();
+        this.kept = running.isPresent() ? Optional.empty() : kept;
+        Topology launched = running.isPresent() ? topology : choice.fitting().toLaunch(topology);
+        this.layout = TrialLayout.of(host, fitted, launched);
+        this.command = fitted.command().apply(launched);
+        this.jobs = fitted.parsed().jobs().stream()
+                .map(job -> request.withoutSecrets(job.spec().id()))
+                .toList();
+        this.progress = frontend.show(request.selection().all(), layout.shares().size());
+    }
+
+    /**
+     * Returns once all launched clusters are removed, and the report is written.
+     *
+     * @param tell gets the result before that, and before any logs are saved
+     */
+    public TrialOutcome run(Consumer<TrialOutcome> tell) {
+        prepareImages();
+        host.say("Trying " + title() + " on "
+                + running.map("cluster "::concat)
+                        .orElse(Phrases.count(layout.shares().size(), "cluster"))
+                + " (seed " + request.seed() + ")");
+        TrialOutcome outcome = frontend.guard(running, progress::end, () -> runAndClose(tell));
+        List<Path> folders =
+                clusters.stream().map(cluster -> cluster.folder().path()).toList();
+        Path own = folders.get(0).resolve("report.html");
+        return outcome.withPage(
+                Pages.ofRuns(host, "nonet try " + fitted.job().entry().name(), folders)
+                        .map(index -> Files.exists(own) ? own : index));
+    }
+
+    private void prepareImages() {
+        if (request.through().equals(Optional.of(Balancer.TRAEFIK))) {
+            var unused = host.engine().get().prepareTraefik(host::say);
+        }
+        if (running.isEmpty()) {
+            TaskImages.unpackAhead(Stream.concat(fitted.parsed().old().stream(), fitted.parsed().jobs().stream())
+                    .map(AdaptedJob::model)
+                    .filter(job -> request.onlyStarts() || !job.isBatch())
+                    .toList());
+        }
+    }
+
+    private TrialOutcome runAndClose(Consumer<TrialOutcome> tell) {
+        Ending ofAll = new Ending(Verdict.INCONCLUSIVE, "the run ended without a verdict");
+        try {
+            TrialOutcome outcome = runWithProgress();
+            ofAll = new Ending(outcome.result().verdict(), outcome.result().reason());
+            if (!ShutdownHook.isProcessEnding()) {
+                tell.accept(outcome);
+                if (kept.isEmpty()) {
+                    host.say("\n" + (outcome.result().survived() ? "" : "saving the logs, and ")
+                            + running.map(name -> "resetting cluster " + name)
+                                    .orElse(
+                                            layout.shares().size() == 1
+                                                    ? "removing the cluster"
+                                                    : "removing the clusters")
+                            + " ...");
+                }
+            }
+            return outcome;
+        } finally {
+            close(ofAll);
+        }
+    }
+
+    private String title() {
+        return (jobs.size() == 1 ? "job " : "jobs ") + Phrases.some(jobs);
+    }
+
+    /** The first run has the verdict of all. It holds even if a cluster fails afterwards. */
+    private void close(Ending ofAll) {
+        Parallel.forEach(clusters, cluster -> {
+            try {
+                cluster.close(
+                        cluster.equals(clusters.get(0))
+                                ? ofAll
+                                : cluster.verdict().orElse(ofAll));
+            } catch (RuntimeException e) {
+                if (!ShutdownHook.isProcessEnding()) {
+                    host.say("nonet: the cluster was not cleaned up: " + Story.reason(e));
+                }
+            }
+        });
+    }
+
+    private RecordedCluster begin(List<Disturbance> share, LaunchOrder.Turn turn) {
+        int number = clusters.size() + 1;
+        String name = "try-" + jobs.get(0) + (jobs.size() == 1 ? "" : "-and-" + (jobs.size() - 1) + "-more")
+                + (number == 1 ? "" : "-cluster-" + number);
+        String title = "try " + title() + (number == 1 ? "" : ", cluster " + number);
+        Topology shape = layout.shape().apply(share);
+        ClusterRun run = kept.isPresent()
+                ? kept.get().take(shape).begin(name, title, request.seed(), command)
+                : ClusterRun.begin(host.folder(), shape, running, name, title, request.seed(), command);
+        RecordedCluster cluster = new RecordedCluster(run, running.isEmpty(), share, turn, progress);
+        clusters.add(cluster);
+        clusters.get(0).folder().makeLatest();
+        return cluster;
+    }
+
+    private RecordedCluster alone(List<Disturbance> rest) {
+        Parallel.forEach(clusters, RecordedCluster::remove);
+        kept.ifPresent(KeptClusters::removeAll);
+        return begin(rest, LaunchOrder.Turn.AT_ONCE);
+    }
+
+    private TrialOutcome runWithProgress() {
+        kept.ifPresent(some ->
+                some.keepFor(layout.shares().stream().map(layout.shape()).toList()));
+        Map<List<Disturbance>, LaunchOrder.Turn> turns = layout.launches().turns();
+        layout.shares().forEach(share -> begin(share, turns.getOrDefault(share, LaunchOrder.Turn.AT_ONCE)));
+        RepeatedWork ticks = RepeatedWork.start(TICK, List.of(progress::tick));
+        try (ticks) {
+            return outcome(
+                    TrialRun.run(request, fitted.parsed(), layout.together(), List.copyOf(clusters), this::alone),
+                    End.JUDGED);
+        } catch (RuntimeException e) {
+            if (ErrorKind.of(e) == ErrorKind.BUG) {
+                throw e;
+            }
+            return soFar(ErrorKind.of(e), Story.reason(e));
+        } finally {
+            progress.end();
+        }
+    }
+
+    private TrialOutcome soFar(ErrorKind kind, String reason) {
+        String hidden = reason;
+        List<JobTried> tried = new ArrayList<>();
+        Set<String> warnings = new LinkedHashSet<>();
+        for (RecordedCluster cluster : clusters) {
+            Timeline timeline = cluster.timeline();
+            hidden = timeline.redaction().apply(hidden);
+            tried.addAll(timeline.snapshot().values(JobTried.class));
+            timeline.snapshot().values(Step.class).stream()
+                    .filter(Step::isWarning)
+                    .map(Step::description)
+                    .forEach(warnings::add);
+        }
+        return outcome(ending(kind, hidden).result(tried, List.copyOf(warnings)), end(kind));
+    }
+
+    /** Only the trial itself can blame the job. */
+    static Ending ending(ErrorKind kind, String reason) {
+        return switch (kind) {
+            case WRONG_INPUT -> new Ending(Verdict.INCONCLUSIVE, reason, FindingType.NOT_STARTED);
+            case UNSUPPORTED -> new Ending(Verdict.UNSUPPORTED, reason);
+            case FAILED, INCONCLUSIVE, BUG -> new Ending(Verdict.INCONCLUSIVE, reason);
+        };
+    }
+
+    static End end(ErrorKind kind) {
+        return kind == ErrorKind.WRONG_INPUT ? End.REFUSED : kind == ErrorKind.BUG ? End.CRASHED : End.JUDGED;
+    }
+
+    private TrialOutcome outcome(TrialResult result, End end) {
+        return new TrialOutcome(
+                result,
+                end,
+                request.onlyStarts(),
+                fitted.parsed().jobs(),
+                fitted.cluster().assumed(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,152 @@
+package io.nonet.pipeline.internal.read;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.request.RequestReader;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.TrialRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Job files on the command line. They run together, and a dry run examines each by itself. Not thread-safe. */
+public final class LooseFiles implements JobList {
+    private final Host host;
+    private final Frontend frontend;
+    private final Settings settings;
+    private final TopologyChoice topology;
+    private final List<Path> named;
+    private final boolean isDryRun;
+    private final List<JobEntry> jobs;
+    private final Map<Path, JobFile> files = new LinkedHashMap<>();
+    private final Map<Path, String> unreadable = new HashMap<>();
+    private final ClusterChoice cluster;
+
+    /**
+     * Reads all files, to find errors before a cluster is launched.
+     *
+     * @param named the files and folders as the user has typed them
+     */
+    public LooseFiles(
+            Host host, Frontend frontend, Settings given, TopologyChoice topology, List<Path> named, boolean isDryRun) {
+        this.host = host;
+        this.frontend = frontend;
+        this.settings = isDryRun ? RequestReader.atDepth(given, true) : given;
+        this.topology = topology;
+        this.named = List.copyOf(named);
+        this.isDryRun = isDryRun;
+        List<Path> paths = isDryRun ? JobPaths.search(host.folder(), named) : JobPaths.expand(host.folder(), named);
+        if (isDryRun && settings.has(JobCluster.SAVE_TOPOLOGY) && paths.size() > 1) {
+            throw JobCluster.SAVE_TOPOLOGY.wrong("expected one job file with --dry-run, found " + paths.size());
+        }
+        this.jobs = isDryRun
+                ? paths.stream().map(path -> entry(nameOf(path), List.of(path))).toList()
+                : List.of(entry(named.get(0).toString(), paths));
+        paths.forEach(this::readFile);
+        if (isDryRun) {
+            // A variable may be for one of the files only.
+            Iterator<JobFile> together =
+                    JobFile.together(List.copyOf(files.values())).iterator();
+            files.replaceAll((path, file) -> together.next());
+        }
+        new RequestReader(host, frontend).requireValid(settings);
+        this.cluster = ClusterChoice.of(host, frontend, settings, topology);
+    }
+
+    private String nameOf(Path path) {
+        return path.equals(JobPaths.INPUT) ? JobPaths.INPUT_NAME : host.shown(path.toString());
+    }
+
+    private JobEntry entry(String name, List<Path> paths) {
+        return new JobEntry(name, 0, paths, Optional.empty(), List.of(), List.of(), settings);
+    }
+
+    /** In a dry run, a file that exists and cannot be read is a result like the others. A wrong name or option never is. */
+    private void readFile(Path path) {
+        JobFile file;
+        try {
+            file = JobPaths.read(host.folder(), path, frontend);
+        } catch (JobFileException e) {
+            if (!isDryRun || !Files.isRegularFile(path)) {
+                throw e;
+            }
+            unreadable.put(path, Story.reason(e));
+            return;
+        }
+        files.put(path, JobSettings.apply(settings, file));
+    }
+
+    @Override
+    public Host host() {
+        return host;
+    }
+
+    @Override
+    public List<JobEntry> jobs() {
+        return jobs;
+    }
+
+    public ClusterChoice cluster() {
+        return cluster;
+    }
+
+    @Override
+    public ReadJob read(JobEntry entry, OldFiles git) {
+        String problem = unreadable.get(entry.files().get(0));
+        if (problem != null) {
+            throw new Refusal(FindingType.CANNOT_RUN, problem);
+        }
+        List<JobFile> own = entry.files().stream()
+                .map(path -> requireNonNull(files.get(path)))
+                .toList();
+        List<Path> byName = named.stream().map(host.folder()::resolve).toList();
+        TrialRequest request = new RequestReader(host, frontend)
+                .of(settings, own)
+                .oldFiles(new OldVersion(host, frontend, git).read(settings, own))
+                .foundInFolder(entry.files().stream()
+                        .filter(path -> !path.equals(JobPaths.INPUT) && !byName.contains(path))
+                        .map(Path::toString)
+                        .collect(Collectors.toSet()))
+                .build();
+        return new ReadJob(entry, request, cluster, List.of());
+    }
+
+    @Override
+    public List<String> words(ReadJob job, Topology launched) {
+        Settings seeded =
+                settings.with(TrialKeys.SEED, Long.toString(job.request().seed()));
+        return Stream.of(
+                        named.stream()
+                                .map(path -> (path.equals(JobPaths.INPUT)
+                                                ? path
+                                                : host.folder().resolve(path))
+                                        .toString())
+                                .toList(),
+                        seeded.words(TrialKeys.OF_JOB),
+                        seeded.words(List.of(ClusterChoice.CLUSTER)),
+                        topology.words(launched))
+                .flatMap(List::stream)
+                .toList();
+    }
+}

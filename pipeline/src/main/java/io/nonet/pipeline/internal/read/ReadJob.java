@@ -1,0 +1,29 @@
+package io.nonet.pipeline.internal.read;
+
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.trial.internal.run.TrialRequest;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Job files that run together, read but not parsed yet.
+ *
+ * @param notChecked what their settings ask for, and their result will not cover
+ */
+public record ReadJob(JobEntry entry, TrialRequest request, ClusterChoice cluster, List<String> notChecked) {
+    public ReadJob {
+        notChecked = List.copyOf(notChecked);
+    }
+
+    public ReadJob with(TrialRequest other) {
+        return new ReadJob(entry, other, cluster, notChecked);
+    }
+
+    /** For jobs that end by themselves. */
+    public ReadJob withoutDisturbances() {
+        List<String> gaps = Stream.concat(notChecked.stream(), Stream.of("its disturbances, since it ends by itself"))
+                .toList();
+        return new ReadJob(entry, request.withoutDisturbances(), cluster, gaps);
+    }
+}

@@ -1,0 +1,21 @@
+package io.nonet.pipeline.internal.read;
+
+import io.nonet.junit.Story;
+import io.nonet.observe.internal.FindingType;
+
+/** The end of a job before Nomad has seen it. The other jobs go on. */
+public final class Refusal extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public final FindingType type;
+
+    Refusal(FindingType type, String reason) {
+        super(reason);
+        this.type = type;
+    }
+
+    Refusal(FindingType type, RuntimeException cause) {
+        super(Story.reason(cause), cause);
+        this.type = type;
+    }
+}

@@ -1,0 +1,246 @@
+package io.nonet.pipeline.internal.read;
+
+import io.nonet.jobs.internal.settings.Setting;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.jobs.internal.values.SecretValues;
+import io.nonet.junit.Story;
+import io.nonet.observe.Redaction;
+import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.host.ErrorKind;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.repository.Render;
+import io.nonet.pipeline.internal.request.RequestReader;
+import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.git.Git;
+import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.run.TrialRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Some jobs of {@code nonet.yaml}, with the options of the command line on top of their settings.
+ *
+ * @param host in the folder of that file
+ * @param topology that of the command line, which has read the file
+ * @param given the settings of the command line
+ * @param changes those of {@code --changed}, else those that are not committed; empty outside of Git
+ * @param notes why other jobs are left out
+ * @param renders whether render commands run
+ */
+public record Repository(
+        Host host,
+        Frontend frontend,
+        JobsFile file,
+        TopologyChoice topology,
+        Settings given,
+        List<JobEntry> jobs,
+        Optional<Changes> changes,
+        List<String> notes,
+        boolean isDryRun,
+        boolean renders)
+        implements JobList {
+    public Repository {
+        jobs = List.copyOf(jobs);
+        notes = List.copyOf(notes);
+    }
+
+    /**
+     * The file that the options choose. Empty if there is none, or it has no jobs.
+     *
+     * @throws WrongFileException if its jobs are wrong
+     */
+    public static Optional<JobsFile> find(Host host, TopologyChoice topology) {
+        // Errors in a file that only describes a cluster count only once that is needed.
+        return topology.path()
+                .filter(path -> Files.isRegularFile(path)
+                        && Pattern.compile("\\bjobs[\"']?\\s*:")
+                                .matcher(InputFile.text(path))
+                                .find())
+                .map(path -> JobsFile.read(path, host.shown(path.toString()), TrialKeys.IN_FILE))
+                .filter(file -> !file.jobs().isEmpty());
+    }
+
+    /**
+     * Checks the values of all jobs as those of the command line are.
+     *
+     * @throws WrongFileException with the line of the first that is wrong
+     */
+    public static void requireValid(JobsFile file, RequestReader requests) {
+        for (JobEntry job : file.jobs()) {
+            try {
+                Settings settings = RequestReader.atDepth(job.settings(), false);
+                var unused = RequestReader.selection(settings);
+                requests.requireValid(settings);
+            } catch (WrongFileException expected) {
+                // A missing file fails only its job.
+            } catch (WrongSettingException e) {
+                int line = Optional.ofNullable(job.settings().byName().get(e.key()))
+                        .map(Setting::line)
+                        .orElse(job.line());
+                throw file.wrong(
+                        line, "job " + job.name() + ": " + Story.reason(e).replaceFirst("^--", ""));
+            }
+        }
+    }
+
+    @Override
+    public ReadJob read(JobEntry entry, OldFiles git) {
+        try {
+            return readOrThrow(entry, git);
+        } catch (Refusal e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw switch (ErrorKind.of(e)) {
+                case WRONG_INPUT -> new Refusal(FindingType.CANNOT_RUN, e);
+                case UNSUPPORTED -> new Refusal(FindingType.UNSUPPORTED, e);
+                default -> e;
+            };
+        }
+    }
+
+    /** Whether a job is left out, since its command must not run. */
+    public boolean passesOver(JobEntry entry) {
+        return entry.render().isPresent() && !renders && entry.files().stream().allMatch(Files::exists);
+    }
+
+    private ReadJob readOrThrow(JobEntry entry, OldFiles git) {
+        requireFiles(entry);
+        List<String> notChecked = new ArrayList<>();
+        Settings settings = usedSettings(entry, notChecked);
+        settings.text(TrialKeys.CHECK).ifPresent(command -> say(entry, "will run as its check: " + command));
+        if (settings.isOn(JobCluster.ALLOW_PRIVILEGED)) {
+            say(entry, "may run privileged tasks, which reach this computer's kernel");
+        }
+        List<JobFile> files = entry.files().stream()
+                .map(path -> JobSettings.apply(
+                        settings,
+                        entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path))))
+                .toList();
+        TrialRequest request = new RequestReader(host, frontend)
+                .of(settings, files)
+                .oldFiles(oldFiles(settings, files, git))
+                .foundInFolder(files.stream().map(JobFile::name).collect(Collectors.toSet()))
+                // Like a render command, a check has the secrets of all jobs in its environment.
+                .secrets(settings.has(TrialKeys.CHECK) ? secrets() : List.of())
+                .build();
+        return new ReadJob(
+                entry, request, ClusterChoice.of(host, frontend, settings, topology.with(settings)), notChecked);
+    }
+
+    private List<JobFile> oldFiles(Settings settings, List<JobFile> files, OldFiles git) {
+        try {
+            var unused = RequestReader.selection(settings);
+            return new OldVersion(host, frontend, git).read(settings, files);
+        } catch (JobFileException | WrongSettingException e) {
+            // A dry run does not show that.
+            throw new Refusal(FindingType.NOT_STARTED, Story.reason(e));
+        }
+    }
+
+    /** Stand-ins make up a file that a job reads, but must not hide that a change has removed it. */
+    private void requireFiles(JobEntry entry) {
+        for (Path path : entry.files()) {
+            Optional<String> problem = Files.exists(path)
+                    ? changes.flatMap(known -> known.removedButReadBy(path))
+                            .map(removed -> " reads " + shown(removed) + ", which was removed.")
+                    : Optional.of(": no such job file");
+            if (problem.isPresent()) {
+                throw new Refusal(FindingType.CANNOT_RUN, shown(path) + problem.get());
+            }
+        }
+        if (entry.files().size() > JobPaths.MOST_JOBS) {
+            throw new Refusal(
+                    FindingType.CANNOT_RUN,
+                    "Expected at most " + JobPaths.MOST_JOBS + " files that run together, found "
+                            + entry.files().size());
+        }
+    }
+
+    /** @param notChecked gets what is left out */
+    private Settings usedSettings(JobEntry entry, List<String> notChecked) {
+        Settings settings = RequestReader.atDepth(entry.resolved(host.environment()), isDryRun);
+        TrialKeys.NEED_DISTURBANCE.stream()
+                .filter(key -> entry.settings().has(key) && !settings.has(key))
+                .forEach(key -> notChecked.add("its key " + key.name() + ", since nothing disturbed the job"));
+        Optional<String> whyNoRelease = settings.text(TrialKeys.FROM).flatMap(from -> whyNoRelease(entry, from));
+        whyNoRelease.ifPresent(why -> notChecked.add("the release from its old version: " + why));
+        return whyNoRelease.isPresent() ? settings.without(List.of(TrialKeys.FROM)) : settings;
+    }
+
+    /** One revision is named for all jobs, and so also for those that are new. */
+    private Optional<String> whyNoRelease(JobEntry job, String from) {
+        Git git = new Git(host.folder(), Map.of());
+        if (!git.run("rev-parse", "--verify", "--quiet", "--end-of-options", from + "^{commit}")
+                .hasSucceeded()) {
+            return Optional.empty();
+        }
+        if (job.render().isPresent()) {
+            return Optional.of("Nonet renders no templates of another revision");
+        }
+        return job.files().stream()
+                .map(this::shown)
+                .filter(name -> !git.run("cat-file", "-e", "--end-of-options", from + ":./" + name)
+                        .hasSucceeded())
+                .findFirst()
+                .map(name -> from + " has no file " + name);
+    }
+
+    private JobFile render(JobEntry entry, Path template, Settings settings) {
+        String command = entry.render().orElseThrow();
+        say(entry, "renders " + shown(template) + " with: " + command);
+        try {
+            return Render.run(command, host.folder(), shown(template));
+        } catch (Render.FailedException e) {
+            // The command has the environment, and so the secrets of all jobs.
+            String reason = JobSettings.apply(settings, new JobFile("", "")).withoutSecrets(Story.reason(e));
+            throw new Refusal(FindingType.RENDER_FAILED, Redaction.of(secrets()).apply(reason));
+        }
+    }
+
+    /** The texts to hide for the values that any job takes from the environment or from a file. */
+    private List<String> secrets() {
+        return SecretValues.toHide(file.jobs().stream()
+                .flatMap(job -> job.valuesFromElsewhere(host.environment()).stream())
+                .distinct()
+                .toList());
+    }
+
+    private String shown(Path path) {
+        return host.folder().relativize(path).toString();
+    }
+
+    private void say(JobEntry entry, String words) {
+        host.say("nonet: job " + VisibleText.of(entry.name()) + " " + words);
+    }
+
+    @Override
+    public List<String> words(ReadJob job, Topology launched) {
+        Settings all = given.with(TrialKeys.SEED, Long.toString(job.request().seed()));
+        return Stream.concat(
+                        Stream.of(job.entry().name(), "--config", file.path().toString()),
+                        all.words(all.all().stream().map(Setting::key).toList()).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,50 @@
+package io.nonet.pipeline.internal.repository;
+
+import io.nonet.scenarios.trial.Disturbance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Findings that do not fail a job.
+ *
+ * @param findings their ids
+ * @param against the disturbances; none for all
+ * @param text a part of their text; empty for any
+ * @param line in {@code nonet.yaml}
+ */
+public record Accepted(List<String> findings, List<String> against, String text, String reason, int line) {
+    public static final List<String> DISTURBANCES =
+            Stream.of(Disturbance.values()).map(Disturbance::label).toList();
+
+    public Accepted {
+        findings = List.copyOf(findings);
+        against = List.copyOf(against);
+    }
+
+    /** Whether it accepts a finding with this id and text. The step is a disturbance, or another step of a job. */
+    public boolean covers(String id, String step, String whole) {
+        return findings.contains(id) && coversStep(step) && inOneLine(whole).contains(inOneLine(text));
+    }
+
+    public boolean coversStep(String step) {
+        return against.isEmpty() || against.contains(step);
+    }
+
+    static String inOneLine(String words) {
+        return words.strip().replaceAll("\\s+", " ");
+    }
+
+    /** As an entry of the list {@code accept}. */
+    public List<String> yaml() {
+        List<String> lines = new ArrayList<>(List.of("- finding: " + YamlText.of(findings)));
+        if (!against.isEmpty()) {
+            lines.add("  against: " + YamlText.of(against));
+        }
+        if (!text.isEmpty()) {
+            lines.add("  text: " + YamlText.of(text));
+        }
+        lines.add("  reason: " + YamlText.of(reason));
+        return lines;
+    }
+}

@@ -1,0 +1,147 @@
+package io.nonet.pipeline.internal.repository;
+
+import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.git.Git;
+import io.nonet.trial.internal.git.Git.Answer;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** How a working tree differs from the commit at which it has left a revision. Files that Git does not track yet count, too. */
+public final class Changes {
+    private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)");
+    private static final Pattern NO_SETTING = Pattern.compile("[+-]\\s*(#.*|//.*)?\\s*");
+
+    private final Git git;
+    private final String base;
+    private final Set<Path> files = new LinkedHashSet<>();
+
+    private Changes(Git git, String base) {
+        this.git = git;
+        this.base = base;
+        add(git.run("diff", "--name-only", "--no-renames", "--no-relative", "-z", base, "--"));
+        add(git.run("ls-files", "--others", "--exclude-standard", "-z"));
+    }
+
+    private void add(Answer names) {
+        if (!names.hasSucceeded()) {
+            throw new JobFileException("--changed: Git cannot list the changed files: " + names.complaint());
+        }
+        for (String name : names.output().split("\0", -1)) {
+            try {
+                if (!name.isEmpty()) {
+                    files.add(git.folder().resolve(name));
+                }
+            } catch (InvalidPathException expected) {
+                // This computer's locale cannot spell it, so no job can name it.
+            }
+        }
+    }
+
+    /** The root of the Git repository that a folder is in; the folder itself if there is none. */
+    public static Path root(Path folder) {
+        return folder.resolve(new Git(folder, Map.of())
+                        .run("rev-parse", "--show-cdup")
+                        .line()
+                        .orElse(""))
+                .normalize();
+    }
+
+    /**
+     * Asks Git. A shallow clone may have no common commit; then all differences from the revision itself count.
+     *
+     * @throws JobFileException if the folder is in no repository, or that lacks the revision
+     */
+    public static Changes since(Path folder, String revision) {
+        Git git = new Git(root(folder), Map.of("GIT_LITERAL_PATHSPECS", "1", "GIT_OPTIONAL_LOCKS", "0"));
+        Answer found = git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+        String commit = found.line()
+                .orElseThrow(() -> new JobFileException("--changed: expected a revision in the Git repository of "
+                        + folder + ", found none for '" + revision + "'. "
+                        + (found.complaint().isEmpty()
+                                ? "A shallow clone, as in CI, may first need git fetch."
+                                : "Git says: " + found.complaint())));
+        return new Changes(git, git.run("merge-base", commit, "HEAD").line().orElse(commit));
+    }
+
+    /** Those that are not committed; empty if Git cannot tell. */
+    public static Optional<Changes> uncommitted(Path folder) {
+        try {
+            return Optional.of(since(folder, "HEAD"));
+        } catch (JobFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Absolute; also those that were removed. A submodule is one entry. */
+    Set<Path> files() {
+        return files;
+    }
+
+    /** A file that a job file names in {@code file()}, and that is gone. Empty if the job may expect that. */
+    public Optional<Path> removedButReadBy(Path job) {
+        List<Path> removed = files.stream()
+                .filter(file -> !Files.exists(file) && file.startsWith(job.resolveSibling("")))
+                .toList();
+        try {
+            String text = removed.isEmpty() ? "" : InputFile.text(job).replaceAll("(?m)^\\s*(#|//).*", "");
+            List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
+            return removed.stream()
+                    .filter(file -> read.stream().anyMatch(named -> named.replaceFirst("^\\./", "")
+                            .equals(job.resolveSibling("").relativize(file).toString())))
+                    .findFirst();
+        } catch (WrongFileException e) {
+            // Whoever reads the job says so.
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if that commit does not have the file. */
+    Optional<String> oldText(Path file) {
+        Answer old = git.run("cat-file", "blob", base + ":" + git.folder().relativize(file));
+        return Optional.of(old.output().replaceFirst("^\\uFEFF", "")).filter(any -> old.hasSucceeded());
+    }
+
+    /** The lines of a file that were changed, or that follow removed ones. White space and comments do not count, nor does a new file. */
+    public List<Integer> lines(Path file) {
+        if (!files.contains(file) || oldText(file).isEmpty()) {
+            return List.of();
+        }
+        String diff = git.run(
+                        "diff",
+                        "--no-ext-diff",
+                        "--no-textconv",
+                        "--no-color",
+                        "--ignore-all-space",
+                        "--unified=1",
+                        base,
+                        "--",
+                        file.toString())
+                .output();
+        Set<Integer> changed = new TreeSet<>();
+        int next = 0;
+        for (String line : diff.split("\n", -1)) {
+            Matcher hunk = HUNK.matcher(line);
+            if (hunk.lookingAt()) {
+                next = Math.max(1, Integer.parseInt(hunk.group(1)));
+            } else if (next > 0 && !line.startsWith("\\")) {
+                if (line.matches("(?s)[+-].*") && !NO_SETTING.matcher(line).matches()) {
+                    changed.add(next);
+                }
+                next += line.startsWith("-") ? 0 : 1;
+            }
+        }
+        return List.copyOf(changed);
+    }
+}

@@ -1,0 +1,97 @@
+package io.nonet.pipeline.internal.repository;
+
+import io.nonet.jobs.internal.settings.Setting;
+import io.nonet.jobs.internal.settings.Setting.Given;
+import io.nonet.jobs.internal.settings.Setting.Source;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.scenarios.workload.JobFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A job in {@code nonet.yaml} with the defaults that it does not replace, or files on the command line.
+ *
+ * @param line 0 for files on the command line
+ * @param files absolute; they run together
+ * @param render the shell command that prints the job of such a file
+ * @param reads patterns of more files that it depends on
+ */
+public record JobEntry(
+        String name,
+        int line,
+        List<Path> files,
+        Optional<String> render,
+        List<String> reads,
+        List<Accepted> accepted,
+        Settings settings) {
+    public JobEntry {
+        files = List.copyOf(files);
+        reads = List.copyOf(reads);
+        accepted = List.copyOf(accepted);
+    }
+
+    /** With these settings on top of its own. */
+    public JobEntry with(Collection<Setting> particular) {
+        return new JobEntry(name, line, files, render, reads, accepted, settings.with(particular));
+    }
+
+    /**
+     * Its settings with the values that they take from the environment and from files.
+     *
+     * @throws JobFileException if a variable is not set
+     * @throws WrongFileException if a file cannot be read
+     */
+    public Settings resolved(Map<String, String> environment) {
+        return settings.resolved((setting, given) -> value(given, environment)
+                .orElseThrow(() -> new JobFileException("The environment variable " + given.text()
+                        + " is not set. Line " + setting.line() + " of nonet.yaml takes a value from it.")));
+    }
+
+    private static Optional<String> value(Given given, Map<String, String> environment) {
+        return switch (given.source()) {
+            case TEXT -> Optional.of(given.text());
+            case FILE -> Optional.of(InputFile.text(Path.of(given.text())).replaceFirst("\\r?\\n\\z", ""));
+            // CI gives an empty value for a secret that it withholds.
+            case ENVIRONMENT ->
+                Optional.ofNullable(environment.get(given.text())).filter(value -> !value.isEmpty());
+        };
+    }
+
+    /** Those of the environment and of files that are there. */
+    public List<String> valuesFromElsewhere(Map<String, String> environment) {
+        List<String> values = new ArrayList<>();
+        for (Setting setting : settings.all()) {
+            for (Given given : setting.values()) {
+                try {
+                    value(given, environment)
+                            .filter(any -> given.source() != Source.TEXT)
+                            .ifPresent(values::add);
+                } catch (WrongFileException expected) {
+                    // Then nobody has read it.
+                }
+            }
+        }
+        return values;
+    }
+
+    /** Equal for entries that differ only in their lines and reasons. */
+    List<Object> meaning() {
+        return List.of(
+                name,
+                files,
+                render,
+                reads,
+                accepted.stream()
+                        .map(one -> List.of(one.findings(), one.against(), one.text()))
+                        .toList(),
+                settings.all().stream()
+                        .map(one -> List.of(one.key().name(), one.values()))
+                        .toList());
+    }
+}

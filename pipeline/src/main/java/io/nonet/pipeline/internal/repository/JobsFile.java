@@ -1,0 +1,120 @@
+package io.nonet.pipeline.internal.repository;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.observe.FileErrors;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.repository.JobsReader.Block;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The jobs that a {@code nonet.yaml} describes.
+ *
+ * @param path absolute
+ * @param name for messages
+ * @param keys those that it was read with
+ * @param jobs in their order
+ */
+public record JobsFile(Path path, String name, List<Key> keys, List<JobEntry> jobs) {
+    public static final int MOST_JOBS = 2000;
+
+    public JobsFile {
+        keys = List.copyOf(keys);
+        jobs = List.copyOf(jobs);
+    }
+
+    /**
+     * Reads a file. It does not look at the keys of its topology.
+     *
+     * @throws WrongFileException for the first error, with its line
+     */
+    public static JobsFile read(Path path, String name, List<Key> keys) {
+        String text = InputFile.text(path);
+        try {
+            // Git knows no other name of its folder.
+            Path real = path.resolveSibling("").toRealPath().resolve(String.valueOf(path.getFileName()));
+            return new JobsFile(real, name, keys, List.of()).withText(text, true);
+        } catch (IOException e) {
+            throw new WrongFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** From which its paths start. */
+    public Path folder() {
+        return requireNonNull(path.getParent());
+    }
+
+    /**
+     * The same file if it had this text.
+     *
+     * @param isCurrent whether each pattern must match a file
+     */
+    JobsFile withText(String text, boolean isCurrent) {
+        JobsReader read = new JobsReader(name, text, folder(), keys);
+        Set<Path> taken =
+                read.jobs.stream().flatMap(job -> job.files.stream()).collect(Collectors.toCollection(HashSet::new));
+        Set<String> names = read.jobs.stream()
+                .filter(job -> job.each.isEmpty())
+                .map(job -> job.name)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<JobEntry> all = new ArrayList<>();
+        for (Block job : read.jobs) {
+            if (job.each.isEmpty()) {
+                all.add(entry(job.name, job.files.stream().distinct().toList(), read.defaults, job));
+            }
+            for (Path file : found(job, isCurrent)) {
+                if (taken.add(file)) {
+                    String relative = folder().relativize(file).toString();
+                    String shorter = JobSearch.withoutEndings(relative);
+                    all.add(entry(names.add(shorter) ? shorter : "./" + relative, List.of(file), read.defaults, job));
+                }
+            }
+            if (all.size() > MOST_JOBS) {
+                throw wrong(job.line, "jobs: expected at most " + MOST_JOBS + ", found more");
+            }
+        }
+        return new JobsFile(path, name, keys, all);
+    }
+
+    private List<Path> found(Block job, boolean mustMatch) {
+        List<Path> files = new ArrayList<>();
+        for (String pattern : job.each) {
+            List<Path> some = new FilePattern(folder(), pattern).jobFiles();
+            if (some.isEmpty() && mustMatch) {
+                throw wrong(job.line, "jobs." + job.name + ".each: expected job files at " + pattern + ", found none");
+            }
+            files.addAll(some);
+        }
+        return files;
+    }
+
+    private static JobEntry entry(String name, List<Path> files, Block defaults, Block job) {
+        return new JobEntry(
+                        name,
+                        job.line,
+                        files,
+                        job.render.or(() -> defaults.render).filter(command -> !command.isBlank()),
+                        Stream.concat(defaults.reads.stream(), job.reads.stream())
+                                .toList(),
+                        Stream.concat(job.accepted.stream(), defaults.accepted.stream())
+                                .toList(),
+                        Settings.NONE)
+                .with(defaults.settings)
+                .with(job.settings);
+    }
+
+    /** The error for one of its lines. */
+    public WrongFileException wrong(int line, String problem) {
+        return new WrongFileException(name + ":" + line + ": " + problem);
+    }
+}

@@ -1,0 +1,119 @@
+package io.nonet.pipeline.internal.request;
+
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.scenarios.trial.ServiceRequest;
+import java.io.File;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The keys that say what a trial does. {@link RequestReader} reads them. */
+public final class TrialKeys {
+    public static final Key AGAINST = Key.joined(
+                    "against",
+                    "LIST",
+                    "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs, batch jobs too. Default: killed-task,"
+                            + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
+                            + " lost-nomad-leader.")
+            .among(Stream.concat(
+                            Stream.of("all", "none"),
+                            Stream.of(Disturbance.values()).map(Disturbance::label))
+                    .toList());
+
+    public static final Key FROM = Key.text(
+                    "from",
+                    "OLD",
+                    "The old version: a job file, a folder, or a Git revision of the same files. Also runs that, deploys the new"
+                            + " version under requests and writes, and goes back. With --against release it does only that.")
+            .shownAs(TrialKeys::absoluteIfFile);
+
+    public static final Key REQUEST = Key.repeated(
+                    "request",
+                    "REQUEST",
+                    "'[SERVICE] METHOD /PATH [BODY]': what Nonet sends to a service instead of the request of its"
+                            + " check. Without SERVICE it is for --service, or the first service. @FILE as BODY reads a file."
+                            + " Repeatable.")
+            .shownAs(text -> ServiceRequest.parse(text).toString());
+
+    public static final Key REQUEST_TIMEOUT = Key.text(
+            "request-timeout",
+            "TIME",
+            "How long Nonet waits for an answer. Default: 3s, and for a slow service as long as it needs.");
+
+    public static final Key SERVICE = Key.text(
+            "service",
+            "NAME",
+            "The service that disturbances aim at, and the only one that gets the request of its check."
+                    + " Default: all.");
+
+    public static final Key CHECK = Key.text(
+                    "check",
+                    "COMMAND",
+                    "A shell command that exits with 0 if the job works. It runs before, during and after each"
+                            + " disturbance, with consul, nomad and these variables: NONET_DISTURBANCE, NONET_PHASE (before,"
+                            + " during, after), and for each service an address, such as NONET_SERVICE_WEB=127.0.0.1:41234.")
+            .shownAs(command -> "…");
+
+    public static final Key MAX_OUTAGE = Key.text(
+            "max-outage",
+            "TIME",
+            "How long a service or a single instance may be down, such as 60s. Default: 5s after a"
+                    + " crash, else not at all.");
+
+    public static final Key CACHE = Key.repeated(
+            "cache", "SERVICE|PATH", "A service, or a path in a task, whose data may be lost. Repeatable.");
+
+    public static final Key NO_WRITES =
+            Key.flag("no-writes", "Write no numbered records to the jobs' PostgreSQL, MySQL, Redis or AMQP servers.");
+
+    public static final Key THROUGH = Key.text(
+                    "through",
+                    "BALANCER",
+                    "traefik or fabio: send requests through a real one that reads the services' own tags, with the host name of their rule.")
+            .among(Balancer.class);
+
+    public static final Key HOLD = Key.text("hold", "TIME", "Keep each fault this much longer, such as 60s.");
+
+    public static final Key SEED = Key.text(
+            "seed", "N", "The seed for everything random, a whole number. Default: a random one, which is printed.");
+
+    /** They do nothing unless a job is disturbed. */
+    public static final List<Key> NEED_DISTURBANCE = List.of(CHECK, REQUEST, THROUGH, FROM);
+
+    /** Those of a job, without the keys that choose its topology. */
+    public static final List<Key> OF_JOB = Stream.of(
+                    List.of(
+                            AGAINST,
+                            FROM,
+                            REQUEST,
+                            REQUEST_TIMEOUT,
+                            SERVICE,
+                            CHECK,
+                            MAX_OUTAGE,
+                            CACHE,
+                            NO_WRITES,
+                            THROUGH,
+                            HOLD,
+                            ClusterChoice.PARALLEL,
+                            SEED),
+                    InputKeys.ALL,
+                    List.of(JobCluster.ALLOW_PRIVILEGED))
+            .flatMap(List::stream)
+            .toList();
+
+    /** Those that a job can have in {@code nonet.yaml}. */
+    public static final List<Key> IN_FILE = Stream.concat(
+                    OF_JOB.stream(), TopologyKeys.ALL.stream().filter(key -> !key.equals(TopologyKeys.NO_CONFIG)))
+            .toList();
+
+    private TrialKeys() {}
+
+    private static String absoluteIfFile(String name) {
+        return new File(name).exists() ? new File(name).getAbsolutePath() : name;
+    }
+}

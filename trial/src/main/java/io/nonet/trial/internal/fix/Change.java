@@ -1,0 +1,38 @@
+package io.nonet.trial.internal.fix;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import java.util.Set;
+
+/**
+ * A piece of advice for one file.
+ *
+ * @param file its number among the trial's files, from 0
+ * @param disturbances the labels of those that led to it
+ */
+public record Change(int file, Advice advice, Set<String> disturbances) {
+    /** The settings by which Nomad decides what becomes of a bad release. It decides the same each time. */
+    private static final Set<String> OF_DEPLOYMENTS =
+            Set.of("auto_revert", "canary", "health_check", "max_parallel", "progress_deadline");
+
+    public Change {
+        disturbances = Set.copyOf(disturbances);
+    }
+
+    /** Whether a job that needs it may survive without it now and then. */
+    boolean mayHelpOnlyNowAndThen() {
+        return !OF_DEPLOYMENTS.contains(advice.stanza());
+    }
+
+    boolean hasLinesOf(Change other) {
+        return file == other.file && advice.lines().equals(other.advice.lines());
+    }
+
+    /** Whether the two differ at most in their numbers, so that one would overwrite the other. */
+    boolean competesWith(Change other) {
+        return file == other.file && withoutNumbers().equals(other.withoutNumbers());
+    }
+
+    private String withoutNumbers() {
+        return advice.lines().replaceAll("(?<== \"?)\\d+", "");
+    }
+}

@@ -1,0 +1,68 @@
+package io.nonet.trial.internal.git;
+
+import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.observe.FileErrors;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Job files as they were in a revision of Git. Close it after their trial, which reads their files of variables. Not thread-safe. */
+public final class OldFiles implements AutoCloseable {
+    private final List<TemporaryFolder> copies = new ArrayList<>();
+
+    /**
+     * Reads them.
+     *
+     * @param name anything that Git takes for a commit
+     * @param files the new versions
+     * @throws JobFileException if there is no such revision, or it lacks one of the files
+     */
+    public List<JobFile> inRevision(String name, List<JobFile> files) {
+        if (name.isBlank()) {
+            throw new JobFileException("--from: expected a job file or a Git revision, found none");
+        }
+        try {
+            TemporaryFolder folder = new TemporaryFolder("nonet-from");
+            copies.add(folder);
+            Revision revision = new Revision(name, folder.path);
+            List<JobFile> old = new ArrayList<>();
+            for (JobFile file : files) {
+                old.add(inRevision(name, revision, file));
+            }
+            return old;
+        } catch (IOException e) {
+            throw new JobFileException(
+                    "--from: cannot copy the files of revision " + name + ": " + FileErrors.fileAndReason(e));
+        }
+    }
+
+    /** With the files that it reads, and the files of variables that the revision has, as they were. */
+    private static JobFile inRevision(String name, Revision revision, JobFile file) throws IOException {
+        Path path = file.path()
+                .filter(Files::exists)
+                .orElseThrow(() -> new JobFileException("--from: there is no file '" + name + "', and " + file.name()
+                        + " has no revisions. Name the old version's file."));
+        revision.requireFor(path);
+        JobFile old = JobFile.read(revision.copy(path, false)
+                .orElseThrow(() -> new JobFileException("--from: revision " + name + " has no file " + path
+                        + ". If the file had another name, save the old one with git show, and name that.")));
+        if (!ReadFiles.of(old.hcl()).isEmpty()) {
+            old = JobFile.read(revision.copy(path, true).orElseThrow());
+        }
+        List<Path> variables = new ArrayList<>();
+        for (Path given : file.variableFiles()) {
+            variables.add(revision.copy(given, false).orElse(given));
+        }
+        return new JobFile(
+                name + ":" + path.getFileName(), old.hcl(), old.path(), file.variables(), variables, file.needs());
+    }
+
+    @Override
+    public void close() {
+        copies.forEach(TemporaryFolder::close);
+    }
+}

@@ -1,0 +1,52 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.Story;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What Nomad has made of the files of a request, in their order.
+ *
+ * @param old the old versions of some of them
+ */
+public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
+    public ParsedJobs {
+        jobs = List.copyOf(jobs);
+        old = List.copyOf(old);
+    }
+
+    /**
+     * Has a cluster parse them.
+     *
+     * @throws JobFileException if a file is wrong
+     */
+    public static ParsedJobs on(Cluster cluster, TrialRequest request) {
+        Story story = new Story(cluster.timeline());
+        Function<JobFile, AdaptedJob> parser = file ->
+                story.step("read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster)));
+        return of(request, files -> JobFile.together(files).stream().map(parser).toList());
+    }
+
+    /** The same with any parser of files that run together. */
+    public static ParsedJobs of(TrialRequest request, Function<List<JobFile>, List<AdaptedJob>> parser) {
+        List<AdaptedJob> jobs = parser.apply(request.files());
+        request.requireCachesIn(jobs);
+        List<JobFile> old = request.oldFiles();
+        if (old.isEmpty()) {
+            return new ParsedJobs(jobs, List.of());
+        }
+        // A variable may be new.
+        List<JobFile> both = JobFile.together(
+                Stream.concat(old.stream(), request.files().stream()).toList());
+        return new ParsedJobs(jobs, OldVersions.blamed(() -> parser.apply(both.subList(0, old.size()))));
+    }
+
+    public List<AdaptedJob> ofAllVersions() {
+        return Stream.concat(jobs.stream(), old.stream()).toList();
+    }
+}

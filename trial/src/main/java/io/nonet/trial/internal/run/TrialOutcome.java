@@ -1,0 +1,57 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.AdaptedJob;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that is known after one trial.
+ *
+ * @param onlyStarts whether no disturbance was asked for
+ * @param jobs in the order of their files; none if they were refused
+ * @param assumed what the cluster had for the jobs
+ * @param page its report; empty if none was written
+ */
+public record TrialOutcome(
+        TrialResult result,
+        End end,
+        boolean onlyStarts,
+        List<AdaptedJob> jobs,
+        List<String> assumed,
+        Optional<Path> page) {
+    public TrialOutcome {
+        jobs = List.copyOf(jobs);
+        assumed = List.copyOf(assumed);
+    }
+
+    public enum End {
+        /** The result has the verdict, whatever that is. */
+        JUDGED,
+        /** A file or a setting is wrong. */
+        REFUSED,
+        /** Nonet has an error. */
+        CRASHED
+    }
+
+    /** That of a trial which has not got to a cluster, or has lost its results. */
+    public static TrialOutcome without(TrialRequest request, End end, Ending ending) {
+        return new TrialOutcome(
+                ending.result(List.of(), List.of()), end, request.onlyStarts(), List.of(), List.of(), Optional.empty());
+    }
+
+    public static TrialOutcome refused(TrialRequest request, String reason) {
+        return without(request, End.REFUSED, new Ending(Verdict.INCONCLUSIVE, reason, FindingType.CANNOT_RUN));
+    }
+
+    public TrialOutcome with(TrialResult other) {
+        return new TrialOutcome(other, end, onlyStarts, jobs, assumed, page);
+    }
+
+    public TrialOutcome withPage(Optional<Path> written) {
+        return new TrialOutcome(result, end, onlyStarts, jobs, assumed, written);
+    }
+}
