@@ -60,6 +60,12 @@ class TryCommandTest {
     }
 
     @Test
+    void doesNotTakeAPaddedSecretForItsName() {
+        assertThat(run("web.nomad", "--secret", "aHVudGVyMg==")).isEqualTo(ExitCode.USAGE);
+        assertThat(terminal.said()).contains("--secret").doesNotContain("aHVudGVyMg");
+    }
+
+    @Test
     void refusesSeveralClustersInPlaceOfARunningOne() {
         assertThat(run("web.nomad", "--parallel", "2", "--cluster", "mine")).isEqualTo(ExitCode.USAGE);
     }

@@ -83,6 +83,11 @@ final class FailureText {
         return List.of(Survival.job(one), finding.id(), finding.location());
     }
 
+    /** Each round has other instances and times in its words. A verbose result tells them all. */
+    private List<?> toldAs(JobTried one, Finding cause) {
+        return List.of(key(one, cause), isVerbose ? cause.text() : "");
+    }
+
     private static List<?> key(JobTried one, Advice change) {
         return List.of(Survival.job(one), change.lines());
     }
@@ -96,10 +101,10 @@ final class FailureText {
         List<String> why = new ArrayList<>();
         for (JobTried one : alike) {
             List<Finding> causes = ofKind(Finding.CAUSE, one)
-                    .filter(cause -> !told.contains(key(one, cause)))
+                    .filter(cause -> !told.contains(toldAs(one, cause)))
                     .toList();
             causes.forEach(cause -> why.add(cause.text()));
-            causes.forEach(cause -> told.add(key(one, cause)));
+            causes.forEach(cause -> told.add(toldAs(one, cause)));
         }
         if (why.isEmpty()
                 && alike.stream()

@@ -2,6 +2,7 @@ package io.nonet.cli.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.ReleasedJson;
 import io.nonet.cli.command.ExitCode;
 import java.io.IOException;
@@ -21,6 +22,17 @@ class ReleasedRepositoryTest {
     void open(@TempDir Path folder) {
         repository = new TestingRepository(folder);
         repository.jobs("web.nomad", "other.nomad");
+    }
+
+    /** A dry run does not show it, and would call an entry for {@code cannot-run} unused. */
+    @Test
+    void aMissingBodyOfARequestKeepsItsFinding() throws IOException {
+        repository.write("nonet.yaml", "jobs: {web: {files: web.nomad, request: POST / @gone.json}}");
+
+        assertThat(repository.run("try", "--json")).isEqualTo(ExitCode.FAILED);
+
+        assertThat(new ObjectMapper().readTree(repository.terminal.printed()).findValuesAsText("id"))
+                .containsExactly("not-started");
     }
 
     /** The shard has no job, so the command only checks the file. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,6 +44,17 @@ class RenderTest {
 
         assertThat(repository.run("try", "--dry-run", "--render")).isEqualTo(ExitCode.FAILED);
         assertThat(repository.folder.resolve("ran")).exists();
+    }
+
+    @Test
+    void aDryRunSeesARemovedFileWithoutRendering() throws IOException {
+        repository.write("web.tpl", "job \"web\" { meta { a = file(\"gone\") } }");
+        repository.write("gone", "");
+        repository.write("nonet.yaml", "jobs: {web: {files: web.tpl, render: cat}}");
+        repository.commit();
+        Files.delete(repository.folder.resolve("gone"));
+
+        assertThat(repository.run("try", "--dry-run", "--changed", "HEAD")).isEqualTo(ExitCode.FAILED);
     }
 
     @Test

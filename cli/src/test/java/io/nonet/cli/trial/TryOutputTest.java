@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.ReleasedJson;
 import io.nonet.cluster.RunRecord;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -19,6 +20,7 @@ import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TestingResults;
 import java.io.IOException;
@@ -180,6 +182,20 @@ class TryOutputTest {
                         "a wait",
                         FindingType.plain(FindingType.STUCK_DRAIN.remedy()))
                 .containsOnlyOnce(cause.text());
+    }
+
+    @Test
+    void theSameCauseInAnotherTaskIsToldToo() {
+        Finding app = Findings.at(new Origin("", "web.nomad", 5), FindingType.TASK_ENDED.finding("the app's end"));
+        Finding proxy = Findings.at(new Origin("", "web.nomad", 9), FindingType.TASK_ENDED.finding("the proxy's end"));
+        Finding outage = FindingType.OUTAGE.finding("a silence");
+
+        assertThat(String.join(
+                        "\n",
+                        lines(result(List.of(
+                                with("killed-task", Verdict.FAILED, outage, app),
+                                with("lost-client", Verdict.FAILED, outage, proxy))))))
+                .contains(app.text(), proxy.text());
     }
 
     @Test

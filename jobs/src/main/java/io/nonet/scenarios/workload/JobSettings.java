@@ -115,9 +115,10 @@ public final class JobSettings {
         for (Path file : paths(InputKeys.SECRET_FILE)) {
             needs = needs.withSecrets(file);
         }
+        // What stands in place of a name may be a value whose name was forgotten.
         needs = needs.withSecrets(ValuesFile.byPath(
                 settings.named(InputKeys.SECRET),
-                name -> "Secret " + name + ": expected ENGINE/PATH/KEY, such as kv/shop/db/password"));
+                name -> InputKeys.SECRET.option() + ": expected ENGINE/PATH/KEY=VALUE, such as kv/shop/db/password=…"));
         for (Map.Entry<String, String> policy :
                 settings.named(InputKeys.VAULT_POLICY).entrySet()) {
             needs = needs.withPolicy(

@@ -8,6 +8,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.JobResults;
+import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
@@ -129,10 +130,14 @@ public final class Pipeline implements AutoCloseable {
         FittedJob fitted;
         try {
             fitted = fit(job, parse(job), moreWords);
-        } catch (JobFileException e) {
-            TrialOutcome refused = TrialOutcome.refused(job.request(), Story.reason(e));
-            tell.accept(refused);
-            return refused;
+        } catch (RuntimeException e) {
+            boolean isOfCluster = job.cluster().running().isPresent() && ErrorKind.of(e) != ErrorKind.BUG;
+            if (!(e instanceof JobFileException || isOfCluster)) {
+                throw e;
+            }
+            TrialOutcome ended = TrialRunner.failed(job.request(), e);
+            tell.accept(ended);
+            return ended;
         }
         job.cluster()
                 .fitting()

@@ -1,6 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
@@ -8,8 +9,10 @@ import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobNeeds;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -67,5 +70,15 @@ class TrialFixIT {
         assertThat(fix.files()).map(JobFile::hcl).containsExactly(JOB.replace("12s", "1s"));
         fix.after().requireSurvived();
         assertThat(cluster.nomad().jobs().list()).isEmpty();
+    }
+
+    @Test
+    void aRefusedFixLeavesAJobOfTheSameNameAlone(Cluster cluster) {
+        JobFile file = new JobFile("cache.nomad", JOB).withNeeds(JobNeeds.NONE.withStandIns());
+        Trial.of(file).against(List.of()).run(cluster).requireSurvived();
+
+        assertThatThrownBy(() -> Trial.of(file).service("typo").fix(cluster)).isInstanceOf(JobFileException.class);
+
+        assertThat(cluster.nomad().jobs().list()).hasSize(1);
     }
 }

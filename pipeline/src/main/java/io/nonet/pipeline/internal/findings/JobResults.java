@@ -7,6 +7,7 @@ import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.JobList;
+import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.read.Repository;
@@ -65,7 +66,9 @@ public final class JobResults {
         FindingPlaces places = new FindingPlaces(
                 top,
                 host.folder(),
-                entry.files().stream().map(host.folder()::resolve).toList(),
+                entry.files().stream()
+                        .map(file -> host.folder().resolve(JobPaths.named(file)))
+                        .toList(),
                 entry.render().isPresent(),
                 repository.map(listed -> place(listed, entry.line())),
                 changes);

@@ -4,11 +4,9 @@ import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
 import io.nonet.docker.internal.EngineCapacity;
-import io.nonet.junit.Story;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.VisibleText;
 import io.nonet.pipeline.internal.findings.JobResults;
-import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InterruptHandler;
@@ -18,7 +16,6 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Shapes;
 import io.nonet.trial.internal.run.Shares;
 import io.nonet.trial.internal.run.TrialOutcome;
-import io.nonet.trial.internal.run.TrialRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,12 +181,7 @@ public final class JobQueue {
         try {
             return new TrialRunner(told, shown, turn.fitted(), turn.topology(), Optional.of(kept)).run(any -> {});
         } catch (RuntimeException e) {
-            TrialRequest request = turn.fitted().request();
-            ErrorKind kind = ErrorKind.of(e);
-            String reason = request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + e : Story.reason(e));
-            return kind == ErrorKind.WRONG_INPUT
-                    ? TrialOutcome.refused(request, reason)
-                    : TrialOutcome.without(request, TrialRunner.end(kind), TrialRunner.ending(kind, reason));
+            return TrialRunner.failed(turn.fitted().request(), e);
         }
     }
 

@@ -214,8 +214,18 @@ public final class TrialRunner {
         return outcome(ending(kind, hidden).result(tried, List.copyOf(warnings)), end(kind));
     }
 
+    /** The outcome of a trial that has ended with an exception, and has no results. */
+    public static TrialOutcome failed(TrialRequest request, RuntimeException failure) {
+        ErrorKind kind = ErrorKind.of(failure);
+        String reason =
+                request.withoutSecrets(kind == ErrorKind.BUG ? "Internal error: " + failure : Story.reason(failure));
+        return kind == ErrorKind.WRONG_INPUT
+                ? TrialOutcome.refused(request, reason)
+                : TrialOutcome.without(request, end(kind), ending(kind, reason));
+    }
+
     /** Only the trial itself can blame the job. */
-    static Ending ending(ErrorKind kind, String reason) {
+    private static Ending ending(ErrorKind kind, String reason) {
         return switch (kind) {
             case WRONG_INPUT -> new Ending(Verdict.INCONCLUSIVE, reason, FindingType.NOT_STARTED);
             case UNSUPPORTED -> new Ending(Verdict.UNSUPPORTED, reason);
@@ -223,7 +233,7 @@ public final class TrialRunner {
         };
     }
 
-    static End end(ErrorKind kind) {
+    private static End end(ErrorKind kind) {
         return kind == ErrorKind.WRONG_INPUT ? End.REFUSED : kind == ErrorKind.BUG ? End.CRASHED : End.JUDGED;
     }
 

@@ -82,4 +82,9 @@ public final class JobPaths {
         }
         return files;
     }
+
+    /** The path by which results know a file. */
+    public static Path named(Path file) {
+        return file.equals(INPUT) ? Path.of(INPUT_NAME) : file;
+    }
 }

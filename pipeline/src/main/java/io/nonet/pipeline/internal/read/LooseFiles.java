@@ -136,6 +136,11 @@ public final class LooseFiles implements JobList {
     public List<String> words(ReadJob job, Topology launched) {
         Settings seeded =
                 settings.with(TrialKeys.SEED, Long.toString(job.request().seed()));
+        Settings anywhere = settings.text(TrialKeys.FROM)
+                .map(from -> host.folder().resolve(from))
+                .filter(Files::exists)
+                .map(old -> seeded.with(TrialKeys.FROM, old.toString()))
+                .orElse(seeded);
         return Stream.of(
                         named.stream()
                                 .map(path -> (path.equals(JobPaths.INPUT)
@@ -143,7 +148,7 @@ public final class LooseFiles implements JobList {
                                                 : host.folder().resolve(path))
                                         .toString())
                                 .toList(),
-                        seeded.words(TrialKeys.OF_JOB),
+                        anywhere.words(TrialKeys.OF_JOB),
                         seeded.words(List.of(ClusterChoice.CLUSTER)),
                         topology.words(launched))
                 .flatMap(List::stream)

@@ -122,7 +122,9 @@ public record Repository(
 
     /** Whether a job is left out, since its command must not run. */
     public boolean passesOver(JobEntry entry) {
-        return entry.render().isPresent() && !renders && entry.files().stream().allMatch(Files::exists);
+        return entry.render().isPresent()
+                && !renders
+                && entry.files().stream().allMatch(path -> lack(path).isEmpty());
     }
 
     private ReadJob readOrThrow(JobEntry entry, OldFiles git) {
@@ -138,9 +140,7 @@ public record Repository(
                         settings,
                         entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path))))
                 .toList();
-        TrialRequest request = new RequestReader(host, frontend)
-                .of(settings, files)
-                .oldFiles(oldFiles(settings, files, git))
+        TrialRequest request = request(settings, files, git)
                 .foundInFolder(files.stream().map(JobFile::name).collect(Collectors.toSet()))
                 // Like a render command, a check has the secrets of all jobs in its environment.
                 .secrets(settings.has(TrialKeys.CHECK) ? secrets() : List.of())
@@ -149,26 +149,31 @@ public record Repository(
                 entry, request, ClusterChoice.of(host, frontend, settings, topology.with(settings)), notChecked);
     }
 
-    private List<JobFile> oldFiles(Settings settings, List<JobFile> files, OldFiles git) {
+    private TrialRequest.Builder request(Settings settings, List<JobFile> files, OldFiles git) {
         try {
             var unused = RequestReader.selection(settings);
-            return new OldVersion(host, frontend, git).read(settings, files);
-        } catch (JobFileException | WrongSettingException e) {
+            return new RequestReader(host, frontend)
+                    .of(settings, files)
+                    .oldFiles(new OldVersion(host, frontend, git).read(settings, files));
+        } catch (JobFileException | WrongFileException | WrongSettingException e) {
             // A dry run does not show that.
             throw new Refusal(FindingType.NOT_STARTED, Story.reason(e));
         }
     }
 
     /** Stand-ins make up a file that a job reads, but must not hide that a change has removed it. */
+    private Optional<String> lack(Path jobFile) {
+        return Files.exists(jobFile)
+                ? changes.flatMap(known -> known.removedButReadBy(jobFile))
+                        .map(removed -> shown(jobFile) + " reads " + shown(removed) + ", which was removed.")
+                : Optional.of(shown(jobFile) + ": no such job file");
+    }
+
     private void requireFiles(JobEntry entry) {
         for (Path path : entry.files()) {
-            Optional<String> problem = Files.exists(path)
-                    ? changes.flatMap(known -> known.removedButReadBy(path))
-                            .map(removed -> " reads " + shown(removed) + ", which was removed.")
-                    : Optional.of(": no such job file");
-            if (problem.isPresent()) {
-                throw new Refusal(FindingType.CANNOT_RUN, shown(path) + problem.get());
-            }
+            lack(path).ifPresent(problem -> {
+                throw new Refusal(FindingType.CANNOT_RUN, problem);
+            });
         }
         if (entry.files().size() > JobPaths.MOST_JOBS) {
             throw new Refusal(

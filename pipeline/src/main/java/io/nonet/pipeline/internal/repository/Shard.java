@@ -28,9 +28,4 @@ public record Shard(int number, int count) {
                 .mapToObj(jobs::get)
                 .toList();
     }
-
-    @Override
-    public String toString() {
-        return number + "/" + count;
-    }
 }

@@ -8,7 +8,6 @@ import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
-import java.io.File;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,11 +25,10 @@ public final class TrialKeys {
                     .toList());
 
     public static final Key FROM = Key.text(
-                    "from",
-                    "OLD",
-                    "The old version: a job file, a folder, or a Git revision of the same files. Also runs that, deploys the new"
-                            + " version under requests and writes, and goes back. With --against release it does only that.")
-            .shownAs(TrialKeys::absoluteIfFile);
+            "from",
+            "OLD",
+            "The old version: a job file, a folder, or a Git revision of the same files. Also runs that, deploys the new"
+                    + " version under requests and writes, and goes back. With --against release it does only that.");
 
     public static final Key REQUEST = Key.repeated(
                     "request",
@@ -112,8 +110,4 @@ public final class TrialKeys {
             .toList();
 
     private TrialKeys() {}
-
-    private static String absoluteIfFile(String name) {
-        return new File(name).exists() ? new File(name).getAbsolutePath() : name;
-    }
 }

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.fix;
 
+import io.nonet.client.nomad.Job;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.trial.TrialResult;
@@ -24,19 +25,29 @@ public record SameCluster(Cluster cluster) {
         } catch (JobFileException e) {
             return TrialOutcome.refused(request, Story.reason(e));
         }
+        List<RunningJob> jobs = parsed.jobs().stream()
+                .map(job -> new RunningJob(cluster, job.spec(), job.model()))
+                .toList();
+        long before = jobs.stream().mapToLong(SameCluster::lastChange).max().orElse(0);
+        TrialResult result;
         try {
-            TrialResult result = TrialRun.run(request, any -> parsed, List.of(cluster));
-            return new TrialOutcome(
-                    result, End.JUDGED, request.onlyStarts(), parsed.jobs(), List.of(), Optional.empty());
+            result = TrialRun.run(request, any -> parsed, List.of(cluster));
         } catch (JobFileException e) {
+            // It may not have touched a job of the same name.
+            removeChangedAfter(before, jobs);
             return TrialOutcome.refused(request, Story.reason(e));
-        } finally {
-            TrialJobs.remove(
-                    cluster,
-                    parsed.jobs().stream()
-                            .map(job -> new RunningJob(cluster, job.spec(), job.model()))
-                            .filter(job -> job.nomad().jobs().read(job.id()).isPresent())
-                            .toList());
         }
+        removeChangedAfter(0, jobs);
+        return new TrialOutcome(result, End.JUDGED, request.onlyStarts(), parsed.jobs(), List.of(), Optional.empty());
+    }
+
+    private void removeChangedAfter(long index, List<RunningJob> jobs) {
+        TrialJobs.remove(
+                cluster, jobs.stream().filter(job -> lastChange(job) > index).toList());
+    }
+
+    /** The Raft index at which a job of that name was last submitted; 0 if there is none. */
+    private static long lastChange(RunningJob job) {
+        return job.nomad().jobs().read(job.id()).map(Job::jobModifyIndex).orElse(0L);
     }
 }

@@ -74,12 +74,15 @@ public final class Causes {
                     .map(one -> one.allocation().id())
                     .distinct()
                     .count();
-            findings.add(FindingType.TEMPLATE_RESTART.finding(
-                    "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
-                                    .formatted(task, Phrases.count(instances, "instance"), group)
-                            + " instances at once, but for the template's splay, and leaves them listed as healthy."));
+            found(
+                    task,
+                    FindingType.TEMPLATE_RESTART.finding(
+                            "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
+                                            .formatted(task, Phrases.count(instances, "instance"), group)
+                                    + " instances at once, but for the template's splay, and leaves them listed as healthy."));
             if (templatesOf(task).anyMatch(TemplateBlock::isEnvironment)) {
-                findings.add(
+                found(
+                        task,
                         FindingType.TEMPLATE_RESTART.finding(
                                 "A template with env = true can only restart task " + task
                                         + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
@@ -119,7 +122,8 @@ public final class Causes {
     private void restartsByChecks() {
         events.restarts("healthcheck").stream()
                 .findFirst()
-                .ifPresent(one -> findings.add(
+                .ifPresent(one -> found(
+                        one.task(),
                         FindingType.CHECK_RESTART.finding("Nomad restarted " + one.subject() + " by its check_restart ("
                                 + one.event().displayMessage()
                                 + "). Raise its grace or limit, and check only what a restart can mend.")));
@@ -129,8 +133,10 @@ public final class Causes {
     private void ends() {
         events.firstEnd().ifPresent(this::end);
         events.firstNotRestarted()
-                .ifPresent(one -> findings.add(FindingType.NOT_RESTARTED.finding("Nomad did not restart "
-                        + one.subject() + ": " + one.event().displayMessage() + ". The block restart decides that.")));
+                .ifPresent(one -> found(
+                        one.task(),
+                        FindingType.NOT_RESTARTED.finding("Nomad did not restart " + one.subject() + ": "
+                                + one.event().displayMessage() + ". The block restart decides that.")));
     }
 
     private void end(Happened one) {
@@ -140,28 +146,44 @@ public final class Causes {
                 .filter(line -> PORT_TAKEN.matcher(line).find())
                 .findFirst();
         if (VaultLogin.hasFailed(event)) {
-            findings.add(
+            found(
+                    one.task(),
                     FindingType.VAULT_LOGIN.finding(
                             "Nomad killed " + one.subject() + ", since it got no token from Vault: "
                                     + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
                                     + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
         } else if (taken.isPresent()) {
-            findings.add(FindingType.PORT_TAKEN.finding(
-                    "A port of " + one.subject() + " was taken: " + Phrases.shortened(taken.get(), LONGEST_OUTPUT)
+            found(
+                    one.task(),
+                    FindingType.PORT_TAKEN.finding("A port of " + one.subject() + " was taken: "
+                            + Phrases.shortened(taken.get(), LONGEST_OUTPUT)
                             + ". Declare the port in the block network and listen on NOMAD_PORT_<label>, so that Nomad keeps"
                             + " instances apart."));
         } else if (event.details().getOrDefault("oom_killed", "").equals("true")) {
-            findings.add(FindingType.OUT_OF_MEMORY.finding(
-                    "The kernel killed " + one.subject() + " for lack of memory. Raise its memory."));
+            found(
+                    one.task(),
+                    FindingType.OUT_OF_MEMORY.finding(
+                            "The kernel killed " + one.subject() + " for lack of memory. Raise its memory."));
         } else {
             String last = lines.isEmpty()
                     ? ""
                     : "; its last output: " + Phrases.shortened(lines.get(lines.size() - 1), LONGEST_OUTPUT);
-            findings.add(FindingType.TASK_ENDED.finding((one.isExit()
-                            ? "Without being told to, " + one.subject() + " ended"
-                            : "Nomad could not run " + one.subject())
-                    + " (" + event.displayMessage() + ")" + last));
+            found(
+                    one.task(),
+                    FindingType.TASK_ENDED.finding((one.isExit()
+                                    ? "Without being told to, " + one.subject() + " ended"
+                                    : "Nomad could not run " + one.subject())
+                            + " (" + event.displayMessage() + ")" + last));
         }
+    }
+
+    /** Its line tells it from the same cause in another task. */
+    private void found(String task, Finding cause) {
+        findings.add(group.block().tasks().stream()
+                .filter(block -> block.name().equals(task))
+                .findFirst()
+                .map(block -> Findings.at(block.origin(), cause))
+                .orElse(cause));
     }
 
     /** Explains requests that do not succeed again by the templates that look up services. */

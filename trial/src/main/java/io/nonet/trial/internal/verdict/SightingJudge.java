@@ -109,9 +109,10 @@ record SightingJudge(RoundRecord round, JobRecord job) {
         String why;
         if (seen.noRoom().isPresent()) {
             why = "Nomad moves the next instance only when the last replacement is healthy, and cannot place that: "
-                    + seen.noRoom().get() + ".";
+                    + seen.noRoom().get()
+                    + ". Leave room for one client's instances: lower the count, or relax what rules out the others.";
         } else if (group.neverMigrates()) {
-            why = "Its block migrate has max_parallel = 0.";
+            why = "Its block migrate has max_parallel = 0; set it to 1.";
         } else {
             why = "It has not moved after " + seen.waited().toSeconds() + " s: "
                     + seen.lack().orElse("its tasks do not stop") + ".";

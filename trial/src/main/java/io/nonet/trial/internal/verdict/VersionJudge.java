@@ -47,8 +47,10 @@ record VersionJudge(RoundRecord round, Replaced old) {
         List<Integer> kept = staticPorts(groupsNow()).map(PortBlock::number).toList();
         return staticPorts(chosen())
                 .filter(port -> !kept.contains(port.number()))
-                .map(port -> FindingType.CHANGED_PORT.finding("The new version no longer has the static port "
-                        + port.number() + " (" + port.label() + "). Callers that know that number lose the service."));
+                .map(
+                        port -> FindingType.CHANGED_PORT.finding(
+                                "The new version no longer has the static port " + port.number() + " (" + port.label()
+                                        + "). Callers that know that number lose the service; keep the port until they have moved."));
     }
 
     /** Nonet asks only what both versions have. */
@@ -58,8 +60,9 @@ record VersionJudge(RoundRecord round, Replaced old) {
                 .filter(service -> old.service().map(service.name()::equals).orElse(true))
                 .map(ServiceProbe::lookupOf)
                 .filter(lookup -> !kept.contains(lookup))
-                .map(lookup -> FindingType.REMOVED_SERVICE.finding("The new version no longer has the service "
-                        + lookup.service() + " in " + lookup.provider() + ". Callers that look it up find nothing."));
+                .map(lookup -> FindingType.REMOVED_SERVICE.finding(
+                        "The new version no longer has the service " + lookup.service() + " in " + lookup.provider()
+                                + ". Callers that look it up find nothing; keep it until they have moved."));
     }
 
     private Stream<Group> chosen() {
