@@ -33,6 +33,9 @@ class DependenciesIT {
                 .request("careful-web GET /")
                 .request("naive-web GET /")
                 .against(Disturbance.SLOW_DEPENDENCY, Disturbance.LOST_DEPENDENCY)
+                // The heaviest jobs. A fault must outlast the launch of another test's cluster, which excuses all
+                // requests of its time.
+                .hold(Duration.ofSeconds(kind.equals("bridge") ? 25 : 0))
                 .run(cluster);
 
         assertThat(result.disturbances()).as(result.reason()).hasSize(8).allSatisfy(one -> assertThat(one.verdict())

@@ -53,8 +53,9 @@ class TrialFixIT {
             """;
 
     @RegisterExtension
-    static final NonetExtension NONET =
-            NonetExtension.builder().topology(SmallTopology.WITH_TWO_CLIENTS).build();
+    static final NonetExtension NONET = NonetExtension.builder()
+            .topology(SmallTopology.WITH_TWO_CLIENTS.toBuilder().offline(true).build())
+            .build();
 
     @Test
     void keepsTheChangeWithWhichTheJobSurvivesAndLeavesNoJob(Cluster cluster) {
