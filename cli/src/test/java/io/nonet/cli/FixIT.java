@@ -66,7 +66,7 @@ class FixIT {
         assertThat(json.at("/fix/diff").asText())
                 .startsWith("--- a/jobs/cache.nomad\n")
                 .contains(SECRET);
-        try (Stream<Path> saved = Files.walk(folder.resolve("runs"))) {
+        try (Stream<Path> saved = Files.walk(file.resolveSibling("runs"))) {
             assertThat(saved.filter(one -> one.toString().matches(".*\\.(json|html|md|xml)")))
                     .isNotEmpty()
                     .allSatisfy(one -> assertThat(one).content().doesNotContain(SECRET));
