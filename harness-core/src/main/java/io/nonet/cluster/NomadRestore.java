@@ -146,7 +146,16 @@ final class NomadRestore {
             stopSchedulers();
         }
         try {
-            restore.run();
+            procedure.despiteElections(nomad, () -> {
+                if (cluster.topology().acl()) {
+                    // An attempt that failed may have replaced the tokens.
+                    procedure.require("Nomad knows the operator's token", () -> {
+                        restoreToken();
+                        return true;
+                    });
+                }
+                restore.run();
+            });
             if (cluster.topology().acl()) {
                 procedure.retry("create the operator's token in Nomad again", this::restoreToken);
             }

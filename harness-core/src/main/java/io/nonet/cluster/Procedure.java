@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -21,6 +22,13 @@ record Procedure(Cluster cluster) {
 
     /** Gossip may take 90 s to forget an address. Then a server needs 10 s for its vote. */
     private static final Duration TO_BE_READY = Duration.ofMinutes(3);
+
+    private static final int MOST_ATTEMPTS = 4;
+
+    /** The errors of hashicorp/raft ({@code api.go}), and those of Consul and Nomad while they have no leader that is ready. */
+    private static final Pattern LOST_LEADER =
+            Pattern.compile("leadership lost|not the leader|leadership transfer in progress"
+                    + "|No cluster leader|Not ready to serve consistent reads");
 
     <T> T step(String description, Supplier<T> action) {
         return cluster.timeline().run(Step.started(description), action, e -> String.valueOf(e.getMessage()));
@@ -50,6 +58,26 @@ record Procedure(Cluster cluster) {
                     calls.run();
                     return true;
                 }));
+    }
+
+    /**
+     * Runs a command of an agent that needs the leader and is safe to repeat, and runs it again if an election has cut it short. A leader
+     * steps down when it has not heard from a majority for half a second, and a server that has just restarted may depose it.
+     */
+    void despiteElections(AgentSystem system, Runnable command) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                command.run();
+                return;
+            } catch (MachineException e) {
+                if (attempt == MOST_ATTEMPTS
+                        || !LOST_LEADER.matcher(String.valueOf(e.getMessage())).find()) {
+                    throw e;
+                }
+            }
+            warn(system.agent().title() + " lost its leader during that command, so it is run again.");
+            step("wait until " + system.agent().title() + " has a leader", () -> leader(system));
+        }
     }
 
     /**

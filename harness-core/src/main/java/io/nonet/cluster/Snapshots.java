@@ -94,7 +94,8 @@ public final class Snapshots {
                 NodeCopy copy = NodeCopy.on(cluster, leader);
                 String there = onNode(system.agent());
                 try {
-                    cluster.shell(leader).run("umask 077 && rm -f " + there + " && " + command(system.agent(), "save"));
+                    procedure.despiteElections(system, () -> cluster.shell(leader)
+                            .run("umask 077 && rm -f " + there + " && " + command(system.agent(), "save")));
                     if (system.agent() == Agent.NOMAD
                             && !NomadRestore.keys(cluster, leader).isEmpty()) {
                         cluster.shell(leader).asCommand("copy " + NomadRestore.KEYSTORE + " to a safe place", () -> {
@@ -187,7 +188,7 @@ public final class Snapshots {
                             () -> holders.forEach((agent, holder) -> {
                                 Runnable restore = () -> cluster.shell(holder).run(command(agent, "restore"));
                                 if (agent == Agent.CONSUL) {
-                                    restore.run();
+                                    procedure.despiteElections(cluster.consulSystem(), restore);
                                     followInConsul();
                                 } else {
                                     nomad.run(requireNonNull(snapshots.get(agent)), restore, jobs);
