@@ -14,8 +14,10 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.Sighting.BrokenCalls;
 import io.nonet.trial.internal.round.Sighting.WithoutConsul;
 import io.nonet.trial.internal.round.Span;
+import io.nonet.trial.internal.round.Trouble;
 import io.nonet.trial.internal.round.Troubles;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +35,11 @@ import java.util.stream.Stream;
 final class CalmRound {
     /** Half of the shortest time that requests get to succeed again. */
     private static final int FAILING_SECONDS = 15;
+
+    /** A host counts as busy once work takes fifteen times as long. A quick answer has room for twice that. */
+    private static final int SLOWDOWN = 30;
+
+    private static final int ENOUGH_REQUESTS = 5;
 
     /** The round with the troubled time cut out. */
     final RoundRecord record;
@@ -92,7 +99,7 @@ final class CalmRound {
             case FAILED_REQUESTS, OUTAGE, CHECK_FAILED ->
                 Findings.anyFailure(calm.stream().filter(type::matches).toList());
             case NOT_BACK -> failingSeconds() >= FAILING_SECONDS;
-            case DEPENDENCY -> hasCallerFailed();
+            case DEPENDENCY -> hasCallerFailed() || hasCallerHungAlone();
             default -> !troubled.explainsTheOutcome();
         };
     }
@@ -111,6 +118,28 @@ final class CalmRound {
                         .flatMap(runs -> runs.during().stream())
                         .anyMatch(run -> run.error().isPresent())
                 || troubled.hasCalmMishap();
+    }
+
+    /**
+     * Whether a caller that is usually quick answered nothing while its calls were broken, although another service on the same host
+     * answered every request. A busy host slows all down. It does not pick one out for just the time of a fault.
+     */
+    private boolean hasCallerHungAlone() {
+        boolean hasHung = whole.jobs().stream()
+                .flatMap(job -> job.sightings().stream())
+                .flatMap(seen -> seen instanceof BrokenCalls calls ? calls.callers().stream() : Stream.empty())
+                .anyMatch(caller -> caller.requests() >= ENOUGH_REQUESTS
+                        && caller.unanswered() == caller.requests()
+                        && caller.usual()
+                                        .multipliedBy(SLOWDOWN)
+                                        .compareTo(whole.limits().requestTimeout())
+                                < 0);
+        return hasHung
+                && whole.troubles().orElseThrow().all().stream().noneMatch(Trouble::hasLastingEffect)
+                && whole.traffic().stream()
+                        .anyMatch(some -> some.probe().isRequest()
+                                && some.requests().anySucceeded()
+                                && some.requests().failed().isEmpty());
     }
 
     private Stream<Answered> failed() {

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Judges what Nomad did with a bad release of one group. Its requests are judged as in any round. */
 record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
+    /** Default of the block {@code update}. */
+    private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
+
     List<Finding> findings() {
         return Stream.concat(failure().stream(), Stream.of(FindingType.BAD_RELEASE.finding(story(), release.after())))
                 .toList();
@@ -41,10 +44,14 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
 
     /** Whether the group has failed in a way that its file alone decides, so that no trouble of the cluster explains it. */
     boolean failsByItsFile() {
-        if (release.outcome() == Outcome.ACCEPTED) {
-            return !group().hasDeployments() || (release.defect() == Defect.NEVER_PASSES && !group().awaitsChecks());
-        }
         Strategy update = group().block().update();
+        if (release.outcome() == Outcome.ACCEPTED) {
+            boolean looksTooBriefly =
+                    update.minHealthyTime().orElse(MIN_HEALTHY_TIME).compareTo(BadRelease.LIFETIME) < 0;
+            return !group().hasDeployments()
+                    || (release.defect() == Defect.NEVER_PASSES && !group().awaitsChecks())
+                    || (release.defect() == Defect.DIES && looksTooBriefly);
+        }
         boolean stopsAllAtOnce =
                 update.canary().orElse(0) == 0 && update.maxParallel().orElse(1) >= group().count();
         return !comesBack() && stopsAllAtOnce && !group().revertsByItself();
