@@ -17,8 +17,6 @@ public record JobTimes(JobSpec spec) {
     private static final Duration LONGEST_DRAIN = Duration.ofMinutes(10);
     /** Also for services without a check. */
     private static final Duration SHORTEST_STABLE_TIME = Duration.ofSeconds(2);
-    /** Default of {@code update}: {@code DefaultUpdateStrategy} in {@code api/tasks.go} of Nomad 1.4.3. */
-    private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
 
     public JobTimes {
         requireNonNull(spec, "spec");
@@ -67,7 +65,7 @@ public record JobTimes(JobSpec spec) {
     }
 
     private Duration minHealthyTime(GroupBlock group) {
-        return ofUpdate(group, Strategy::minHealthyTime).orElse(MIN_HEALTHY_TIME);
+        return ofUpdate(group, Strategy::minHealthyTime).orElse(Strategy.MIN_HEALTHY_TIME);
     }
 
     /** A duration from the group's block, or else from the job's. */

@@ -26,6 +26,9 @@ public record Strategy(
     /** Default of both blocks: {@code DefaultUpdateStrategy} and {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.4.3. */
     public static final Duration HEALTHY_DEADLINE = Duration.ofMinutes(5);
 
+    /** Default of both blocks, from the same place. */
+    public static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
+
     public Strategy {
         settings = List.copyOf(settings);
     }

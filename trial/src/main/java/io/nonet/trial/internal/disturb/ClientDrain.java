@@ -3,6 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.Nodes;
+import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
 import io.nonet.scenarios.workload.JobTimes;
@@ -25,8 +26,6 @@ import java.util.stream.Collectors;
 
 /** Drains a client without a deadline, which would hide that the drain is stuck. */
 final class ClientDrain {
-    /** Default of {@code migrate}: {@code DefaultMigrateStrategy} in {@code api/tasks.go} of Nomad 1.6.3. */
-    private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
     /** For {@code shutdown_delay}, {@code kill_timeout} and status updates. */
     private static final Duration TO_STOP = Duration.ofMinutes(1);
 
@@ -143,7 +142,7 @@ final class ClientDrain {
     }
 
     private static Duration minHealthyTime(Group group) {
-        return group.block().migrate().minHealthyTime().orElse(MIN_HEALTHY_TIME);
+        return group.block().migrate().minHealthyTime().orElse(Strategy.MIN_HEALTHY_TIME);
     }
 
     private void stuck(Group group, Duration limit) {

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 
 /** Judges what Nomad did with a bad release of one group. Its requests are judged as in any round. */
 record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
-    /** Default of the block {@code update}. */
-    private static final Duration MIN_HEALTHY_TIME = Duration.ofSeconds(10);
 
     List<Finding> findings() {
         return Stream.concat(failure().stream(), Stream.of(FindingType.BAD_RELEASE.finding(story(), release.after())))
@@ -47,7 +45,7 @@ record ReleaseJudge(RoundRecord round, GroupRecord seen, BadRelease release) {
         Strategy update = group().block().update();
         if (release.outcome() == Outcome.ACCEPTED) {
             boolean looksTooBriefly =
-                    update.minHealthyTime().orElse(MIN_HEALTHY_TIME).compareTo(BadRelease.LIFETIME) < 0;
+                    update.minHealthyTime().orElse(Strategy.MIN_HEALTHY_TIME).compareTo(BadRelease.LIFETIME) < 0;
             return !group().hasDeployments()
                     || (release.defect() == Defect.NEVER_PASSES && !group().awaitsChecks())
                     || (release.defect() == Defect.DIES && looksTooBriefly);
