@@ -155,12 +155,6 @@ public record GroupBlock(
         return tasks.stream().anyMatch(TaskBlock::usesVault);
     }
 
-    /** Whether it or one of its tasks has a {@code shutdown_delay}. */
-    public boolean delaysShutdown() {
-        return !shutdownDelay.isZero()
-                || tasks.stream().anyMatch(task -> !task.shutdownDelay().isZero());
-    }
-
     /** Whether it or its job has a block {@code spread}. */
     public boolean isSpread() {
         return !placement.spreads().isEmpty();

@@ -1,5 +1,9 @@
 package io.nonet.trial.internal.advice;
 
+import java.util.ArrayList;
+import java.time.Duration;
+import io.nonet.jobs.internal.model.ServiceBlock;
+
 import static io.nonet.trial.internal.round.Trait.DRAINS;
 import static io.nonet.trial.internal.round.Trait.HITS_CLIENT;
 import static io.nonet.trial.internal.round.Trait.HITS_DATACENTER;
@@ -27,6 +31,9 @@ import java.util.stream.Stream;
 
 /** What to change in the file of a job that did not survive. Advises only what would have helped, and is not in the file yet. */
 public final class JobAdvice {
+
+    /** For callers to learn that an instance is leaving. */
+    private static final Duration DELAY = Duration.ofSeconds(5);
 
     private static final Rule ONE_AT_A_TIME = new Rule(
             "update",
@@ -56,17 +63,10 @@ public final class JobAdvice {
                       attribute = "${node.datacenter}"
                     }"""),
             new Rule(
-                    "shutdown_delay",
-                    "Keep tasks running for a while after Nomad removes their service from Consul. Requests failed"
-                            + " because callers still used the addresses of stopped instances.",
-                    (symptoms, group) ->
-                            symptoms.failedBesideOthers(group) && !group.block().delaysShutdown(),
-                    "shutdown_delay = \"5s\""),
-            new Rule(
                     "kill_timeout",
                     "Give the task more time to shut down. Nomad killed it too early, and requests failed.",
                     (symptoms, group) -> symptoms.failedBesideOthers(group)
-                            && group.block().delaysShutdown()
+                            && group.delaysShutdown()
                             && group.block().tasks().stream()
                                     .anyMatch(task -> symptoms.killed().equals(Optional.of(task.name()))
                                             && task.killTimeout().compareTo(Group.MAX_KILL_TIMEOUT) < 0),
@@ -195,14 +195,28 @@ public final class JobAdvice {
 
     /** For a group that these probes reach. */
     public static List<Advice> of(Symptoms symptoms, Group group, List<ServiceProbe> probes) {
-        return Stream.of(
-                        RULES.stream()
-                                .filter(rule -> rule.condition().test(symptoms, group))
-                                .map(rule -> advice(rule, group, symptoms)),
-                        ServiceAdvice.check(group, probes).filter(any -> symptoms.failedBesideOthers(group)).stream(),
-                        forSystemJob(symptoms, group).stream())
-                .flatMap(some -> some)
-                .toList();
+        List<Advice> advice = new ArrayList<>();
+        if (symptoms.failedBesideOthers(group)) {
+            delay(
+                            group,
+                            probes,
+                            "Keep tasks running for a while after Nomad removes their service. Requests failed"
+                                    + " because callers still used the addresses of stopped instances.")
+                    .ifPresent(advice::add);
+        }
+        RULES.stream()
+                .filter(rule -> rule.condition().test(symptoms, group))
+                .forEach(rule -> advice.add(advice(rule, group, symptoms)));
+        if (symptoms.failedBesideOthers(group)) {
+            ServiceAdvice.check(group, probes).ifPresent(advice::add);
+        }
+        forSystemJob(symptoms, group).ifPresent(advice::add);
+        return advice;
+    }
+
+    private static Optional<Advice> delay(Group group, List<ServiceProbe> probes, String why) {
+        List<ServiceBlock> lacking = ShutdownDelay.lacking(group, ServiceProbe.asked(group, probes));
+        return lacking.isEmpty() ? Optional.empty() : Optional.of(ShutdownDelay.advice(group, lacking, DELAY, why));
     }
 
     /** Before it has deployments for system jobs, Nomad reads only the job's own {@code update} block, not those of its groups. */
@@ -245,16 +259,17 @@ public final class JobAdvice {
      *
      * @param instances the number that its service has
      */
-    public static List<Advice> forSurvivor(Impact impact, Group group, int instances) {
+    public static List<Advice> forSurvivor(Impact impact, Group group, int instances, List<ServiceProbe> probes) {
         Symptoms oneFailure = new Symptoms(impact, 1, false, true, instances, false, Optional.empty(), false);
-        return of(oneFailure, group).stream()
-                .filter(advice -> advice.stanza().equals("shutdown_delay"))
-                .map(advice -> new Advice(
-                        advice.stanza(),
+        if (!oneFailure.failedBesideOthers(group)) {
+            return List.of();
+        }
+        return delay(
+                        group,
+                        probes,
                         "No request failed this time, but some can: for a moment callers still use the address of an"
-                                + " instance that has stopped. Keep tasks running until Consul has told everybody.",
-                        advice.lines(),
-                        Findings.location(group.origin())))
+                                + " instance that has stopped. Keep tasks running until all callers know that.")
+                .stream()
                 .toList();
     }
 

@@ -15,13 +15,13 @@ final class ServiceAdvice {
     private ServiceAdvice() {}
 
     /**
-     * A check for the first service that has none. It repeats the user's GET request, or else only connects: any path would be a guess.
+     * A check for the first service that is asked and has none. It repeats the user's GET request, or else only connects: any path would be a guess.
      *
      * @param probes those that reach the group
      * @return empty if no such service can get either check
      */
     static Optional<Advice> check(Group group, List<ServiceProbe> probes) {
-        return group.services().stream()
+        return ServiceProbe.asked(group, probes).stream()
                 .filter(service -> service.checks().isEmpty())
                 .flatMap(service -> request(service, probes).stream()
                         .map(request -> inService(

@@ -107,6 +107,19 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
                 .plus(block.shutdownDelay());
     }
 
+    /**
+     * For how long an instance goes on after one of its services was removed. Nomad removes the services of a task only when it stops that
+     * task, which is after the group's delay.
+     */
+    public Duration shutdownDelay(ServiceBlock service) {
+        return service.task().map(this::shutdownDelay).orElseGet(this::shutdownDelay);
+    }
+
+    /** Whether its instances outlast one of their services. */
+    public boolean delaysShutdown() {
+        return services().stream().anyMatch(service -> !shutdownDelay(service).isZero());
+    }
+
     /** A task's own {@code shutdown_delay}, which Nomad waits for between its event {@code Killing} and the signal. */
     public Duration shutdownDelay(String task) {
         return block.tasks().stream()

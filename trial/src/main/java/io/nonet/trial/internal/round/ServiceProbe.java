@@ -294,6 +294,14 @@ public record ServiceProbe(
         return speaksHttp() || call.protocol() == Protocol.GRPC;
     }
 
+    /** Those of a group's services that some probes ask; all if there is no probe. */
+    public static List<ServiceBlock> asked(Group group, List<ServiceProbe> probes) {
+        return group.services().stream()
+                .filter(service -> probes.isEmpty()
+                        || probes.stream().anyMatch(probe -> probe.service().equals(service.name())))
+                .toList();
+    }
+
     public boolean reaches(Group group) {
         return group.services().stream().anyMatch(own -> registrations.stream().anyMatch(one -> isSame(one, own)));
     }

@@ -123,7 +123,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     private List<Advice> adviceToASurvivor() {
         boolean noneFailed = !traffic().isEmpty()
                 && traffic().stream().allMatch(some -> some.requests().failed().isEmpty());
-        return noneFailed ? JobAdvice.forSurvivor(round.impact(), seen.group(), instances()) : List.of();
+        return noneFailed ? JobAdvice.forSurvivor(round.impact(), seen.group(), instances(), probes()) : List.of();
     }
 
     private int instances() {
@@ -139,7 +139,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 .filter(some -> hasSuffered && round.impact().stopsInstances() && round.instances(some.probe()) > 1)
                 .flatMap(some -> SlowAnswers.of(some.requests()).stream())
                 .filter(slow -> slow.cutOff().isPresent()
-                        && seen.group().shutdownDelay().compareTo(slow.answer()) <= 0)
+                        && !slow.isOutlastedBy(seen.group()))
                 .toList();
     }
 

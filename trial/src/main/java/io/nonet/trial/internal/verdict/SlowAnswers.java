@@ -1,10 +1,13 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.advice.ShutdownDelay;
+
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
@@ -51,7 +54,7 @@ record SlowAnswers(Requests requests, Duration answer) {
                 / (requests.probe().through().isPresent() ? group.count() : 1);
         if (fewest >= ENOUGH
                 || (!stops.isEmpty() && stops.stream().allMatch(this::answeredAfter))
-                || group.shutdownDelay().compareTo(answer) > 0) {
+                || isOutlastedBy(group)) {
             return Optional.empty();
         }
         return Optional.of(FindingType.NOT_SHOWN.finding(
@@ -96,15 +99,22 @@ record SlowAnswers(Requests requests, Duration answer) {
                 .filter(any -> count > 0);
     }
 
+    /** Whether the group's instances go on for longer than an answer takes, once the service was removed. */
+    boolean isOutlastedBy(Group group) {
+        return services(group).stream()
+                .allMatch(service -> group.shutdownDelay(service).compareTo(answer) > 0);
+    }
+
     Advice longerDelay(Group group) {
-        return new Advice(
-                "shutdown_delay",
-                "Keep tasks running until their slowest answers are sent.",
-                """
-                group "%s" {
-                  shutdown_delay = "%ds"
-                }""".formatted(group.name(), safeDelay()),
-                Findings.location(group.origin()));
+        return ShutdownDelay.advice(
+                group,
+                services(group),
+                Duration.ofSeconds(safeDelay()),
+                "Keep tasks running until their slowest answers are sent.");
+    }
+
+    private List<ServiceBlock> services(Group group) {
+        return ServiceProbe.asked(group, List.of(requests.probe()));
     }
 
     private long safeDelay() {

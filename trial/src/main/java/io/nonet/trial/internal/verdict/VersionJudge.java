@@ -29,10 +29,10 @@ record VersionJudge(RoundRecord round, Replaced old) {
     /** An instance stops as its own version says, whatever the one that replaces it says. */
     private Stream<Finding> abruptStops() {
         return old.groups().stream()
-                .filter(group -> !group.block().delaysShutdown() && group.count() > 1)
+                .filter(group -> !group.delaysShutdown() && group.count() > 1)
                 .filter(group -> groupsNow()
                         .anyMatch(own ->
-                                own.id().equals(group.id()) && own.block().delaysShutdown()))
+                                own.id().equals(group.id()) && own.delaysShutdown()))
                 .filter(group -> round.trafficOf(group).stream()
                         .anyMatch(some -> !some.requests().failed().isEmpty()))
                 .map(

@@ -82,22 +82,55 @@ class JobAdviceTest {
         JobSpec unchecked = job("'Services':[{'Name':'web','PortLabel':'http'}]");
 
         assertThat(JobAdvice.of(down, TestingGroups.of(unchecked, 1, NOMAD))).isEmpty();
-        assertThat(JobAdvice.forSurvivor(impact(disturbance), TestingGroups.of(unchecked, 1, NOMAD), 1))
+        assertThat(JobAdvice.forSurvivor(impact(disturbance), TestingGroups.of(unchecked, 1, NOMAD), 1, List.of()))
                 .isEmpty();
     }
 
     @Test
     void advisesShutdownDelayToASurvivor() {
         assertThat(JobAdvice.forSurvivor(
-                        impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2))
+                        impact(Disturbance.DRAINED_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2, List.of()))
                 .extracting(Advice::stanza)
                 .containsExactly("shutdown_delay");
         assertThat(JobAdvice.forSurvivor(
                         impact(Disturbance.DRAINED_CLIENT),
                         TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD),
-                        2))
+                        2, List.of()))
                 .isEmpty();
-        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2))
+        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2, List.of()))
+                .isEmpty();
+    }
+
+    /** Further JSON of the group and of its task, and the lines of the advice. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            SERVICE           | 'A':1                     | group "g" { shutdown_delay = "5s" }
+            SERVICE           | 'ShutdownDelay':1         |
+            'A':1             | SERVICE                   | group "g" { task "web" { shutdown_delay = "5s" } }
+            'ShutdownDelay':1 | SERVICE                   | group "g" { task "web" { shutdown_delay = "5s" } }
+            'A':1             | SERVICE,'ShutdownDelay':1 |
+            SERVICE           | SERVICE                   | group "g" { shutdown_delay = "5s" task "web" { shutdown_delay = "5s" } }
+            """)
+    void aDelayGoesWhereItsServiceIs(String inGroup, String inTask, String lines) {
+        Group group = TestingGroups.group(
+                (inGroup + ",'Tasks':[{'Name':'web'," + inTask + "}]").replace("SERVICE", CHECKED));
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.empty(), true);
+
+        assertThat(JobAdvice.of(symptoms, group))
+                .map(advice -> advice.lines().replaceAll("\\s+", " "))
+                .isEqualTo(Stream.ofNullable(lines).toList());
+    }
+
+    @Test
+    void advisesNoCheckForAServiceThatGotNoRequest() {
+        Group group = TestingGroups.group("""
+                'ShutdownDelay':1,'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]},
+                    {'Name':'peer','PortLabel':'peer'}]""");
+        Symptoms symptoms =
+                new Symptoms(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.empty(), true);
+
+        assertThat(JobAdvice.of(symptoms, group, ServiceProbe.choose(List.of(group), Optional.of("web"), List.of())))
                 .isEmpty();
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SlowAnswersTest {
+    private static final String WEB = "'Services':[{'Name':'web','PortLabel':'http'}]";
     private static final long SECOND = 1_000_000_000;
     private static final Duration ANSWER = Duration.ofSeconds(8);
 
@@ -23,7 +24,7 @@ class SlowAnswersTest {
     void aYesNeedsRequestsUnderWayOrADelayThatOutlastsThem(int secondsApart, int delay, boolean isTooFew) {
         SlowAnswers slow = SlowAnswers.of(requests(secondsApart, ANSWER)).orElseThrow();
 
-        assertThat(slow.tooFew(TestingGroups.group("'ShutdownDelay':" + delay * SECOND), List.of())
+        assertThat(slow.tooFew(TestingGroups.group(WEB + ",'ShutdownDelay':" + delay * SECOND), List.of())
                         .isPresent())
                 .isEqualTo(isTooFew);
     }
@@ -35,7 +36,7 @@ class SlowAnswersTest {
         SlowAnswers slow = SlowAnswers.of(requests(8, ANSWER)).orElseThrow();
 
         assertThat(slow.tooFew(
-                                TestingGroups.group("'Count':2"),
+                                TestingGroups.group(WEB),
                                 List.of(new StopSignal("a", stoppedAt * SECOND, Duration.ofSeconds(toStop))))
                         .isPresent())
                 .isEqualTo(isTooFew);
