@@ -259,6 +259,20 @@ public enum FindingType {
             Accept.NO,
             "A new instance counted as healthy before it could answer.",
             "Let the check ask what callers ask, on the same port."),
+    GROUPS_UPDATED_TOGETHER(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Groups that share a service were down together in an update. Nomad updates all groups of a job"
+                    + " at once, and `max_parallel` counts only within a group.",
+            "Make the members instances of one group, with a `count`, and with `per_alloc` for their volumes."
+                    + " Or give each a job of its own, and update one after the other. No delay and no canary helps."),
+    OLD_VERSION_BROKEN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The old instances began to answer with errors once a prestart task of their replacement had run,"
+                    + " such as a migration of the database.",
+            "No line of the job file helps. Make the change in two releases: first add what the new version"
+                    + " needs, and later remove what only the old one needed."),
     CHECK_RESTART(
             Gravity.CAUSE,
             Accept.NO,

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.model;
 
+import java.util.Map;
+
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
@@ -63,6 +65,16 @@ public record ServiceBlock(
     /** Whether clients complete the name with values of their own. */
     public boolean hasVariableInName() {
         return Variables.PATTERN.matcher(name).find();
+    }
+
+    /** Whether the only variable in its name is the index of the allocation. */
+    public boolean namesEachInstance() {
+        return hasVariableInName() && !Variables.PATTERN.matcher(nameOfInstance(0)).find();
+    }
+
+    /** The name that the allocation of this index registers. */
+    public String nameOfInstance(int index) {
+        return Variables.resolve(name, Map.of("NOMAD_ALLOC_INDEX", Integer.toString(index)));
     }
 
     public boolean mayBeNamed(String nameInConsul) {

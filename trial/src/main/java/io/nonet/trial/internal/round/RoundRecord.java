@@ -69,6 +69,10 @@ public record RoundRecord(
         return jobs.stream().flatMap(job -> job.groups().stream()).toList();
     }
 
+    public Members members() {
+        return new Members(groups().stream().map(GroupRecord::group).toList());
+    }
+
     public List<Traffic> trafficOf(Group group) {
         return traffic.stream().filter(some -> some.probe().reaches(group)).toList();
     }
@@ -77,7 +81,7 @@ public record RoundRecord(
     public boolean isSingle(Group group) {
         return group.count() == 1
                 && (group.services().isEmpty()
-                        || group.services().stream().anyMatch(service -> instances(service.name()) == 1));
+                        || group.services().stream().anyMatch(service -> instances(service.name()) == 1 && !members().isAddress(service)));
     }
 
     /** The user's limits. A single instance that a bad release has replaced may be down for any time, unless they name one. */

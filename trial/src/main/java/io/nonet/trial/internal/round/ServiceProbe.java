@@ -215,21 +215,30 @@ public record ServiceProbe(
         Set<String> asked = chosen.stream().map(ServiceProbe::service).collect(Collectors.toSet());
         ofChecks.stream()
                 .filter(probe -> !asked.contains(probe.service()))
-                .filter(probe -> only.map(probe.service()::equals).orElse(true))
+                .filter(probe -> only.map(probe.service()::equals)
+                        .orElseGet(() -> !new Members(groups).isAddress(probe.registrations.get(0))))
                 .forEach(chosen::add);
         return chosen.stream().distinct().toList();
     }
 
-    /** For each service with a fixed name and a port what its best check does. */
+    /** For each service that can be asked what its best check does. */
     public static List<ServiceProbe> ofChecks(List<Group> groups) {
         Map<Lookup, List<ServiceBlock>> byName = groups.stream()
-                .flatMap(group -> group.services().stream())
-                .filter(ServiceProbe::canAsk)
+                .flatMap(group -> group.services().stream()
+                        .filter(service -> canAsk(service) || isOnlyByIndex(group, service)))
                 .collect(Collectors.groupingBy(
                         service -> new Lookup(service.name(), service.isInNomad()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         return byName.values().stream().map(ServiceProbe::ofBestCheck).toList();
+    }
+
+    /** Whether callers find a group only by the names of its instances, which then count as one service. */
+    private static boolean isOnlyByIndex(Group group, ServiceBlock service) {
+        return service.namesEachInstance()
+                && !service.port().isEmpty()
+                && service.proxy().isEmpty()
+                && group.services().stream().noneMatch(ServiceProbe::canAsk);
     }
 
     /** Whether a service has a fixed name and a port. */

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.traffic;
 
+import java.util.stream.IntStream;
+
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
@@ -31,7 +33,7 @@ final class Targets {
     /** The services that have other addresses. */
     private final Set<String> elsewhere = ConcurrentHashMap.newKeySet();
 
-    private final Map<Lookup, Discovery> discoveries = new ConcurrentHashMap<>();
+    private final Map<Lookup, Supplier<List<Instance>>> discoveries = new ConcurrentHashMap<>();
     /** By allocation and label. */
     private final Map<String, Map<String, Integer>> ports = new ConcurrentHashMap<>();
 
@@ -51,9 +53,9 @@ final class Targets {
 
     /** The instances that get a probe, whenever it is asked. */
     Supplier<List<Instance>> instances(ServiceProbe probe) {
-        Discovery discovery = discoveries.computeIfAbsent(probe.lookup(), this::follow);
+        Supplier<List<Instance>> discovery = discoveries.computeIfAbsent(probe.lookup(), this::follow);
         Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
-        return () -> discovery.now().stream()
+        return () -> discovery.get().stream()
                 .filter(instance -> isOwn.computeIfAbsent(
                         instance.id(), id -> probe.registrations().stream().anyMatch(block -> block.hasId(id))))
                 .filter(instance -> isOnANode(probe, instance))
@@ -113,16 +115,29 @@ final class Targets {
         }
     }
 
-    private Discovery follow(Lookup lookup) {
+    /** A name with the index of the allocation stands for all its names. A sidecar has a name that no file has. */
+    private Supplier<List<Instance>> follow(Lookup lookup) {
         List<ServiceBlock> checked = jobs.groupsOfAllVersions().stream()
                 .flatMap(group -> group.services().stream())
                 .filter(service -> lookup.finds(service) && !service.checks().isEmpty())
                 .toList();
-        Discovery discovery = lookup.inNomad()
-                ? new NomadDiscovery(nomadOf(lookup.service()), lookup.service(), instance -> checked.stream()
-                        .anyMatch(service -> service.hasId(instance.id())))
-                : new ConsulDiscovery(cluster, lookup.service(), isDisturbed);
+        List<Discovery> each = jobs.groupsOfAllVersions().stream()
+                .flatMap(group -> group.services().stream()
+                        .filter(service -> service.name().equals(lookup.service()))
+                        .flatMap(service -> IntStream.range(0, group.count()).mapToObj(service::nameOfInstance)))
+                .distinct()
+                .map(name -> follow(lookup, name, checked))
+                .toList();
+        return each.isEmpty()
+                ? follow(lookup, lookup.service(), checked)::now
+                : () -> each.stream().flatMap(one -> one.now().stream()).toList();
+    }
 
+    private Discovery follow(Lookup lookup, String name, List<ServiceBlock> checked) {
+        Discovery discovery = lookup.inNomad()
+                ? new NomadDiscovery(nomadOf(lookup.service()), name, instance -> checked.stream()
+                        .anyMatch(service -> service.hasId(instance.id())))
+                : new ConsulDiscovery(cluster, name, isDisturbed);
         closers.accept(discovery::close);
         return discovery;
     }

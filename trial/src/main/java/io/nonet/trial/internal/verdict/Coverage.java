@@ -33,7 +33,9 @@ record Coverage(List<String> asked, List<String> notChecked) {
                         "connections that stay open to service " + some.probe().service()));
         List<String> notChecked = new ArrayList<>(job.substitutes().notChecked());
         groups.stream()
-                .flatMap(group -> group.services().stream().map(ServiceBlock::name))
+                .flatMap(group -> group.services().stream())
+                .filter(service -> !round.members().isAddress(service))
+                .map(ServiceBlock::name)
                 .distinct()
                 .forEach(service -> {
                     List<ServiceProbe> sent = own.stream()

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.observe.Observation.JobTried.Finding;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.FindingType;
@@ -43,10 +45,11 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
                 causes.staleAddresses();
-            } else {
+            } else if (ofUpdate().isEmpty()) {
                 round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
             }
         }
+        ofUpdate().ifPresent(causes.findings::add);
         cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
         GroupData data = new GroupData(round, seen);
@@ -59,6 +62,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
             traffic().stream().findFirst().ifPresent(some -> causes.weakCheck(some.probe()));
         }
         return causes;
+    }
+
+    private Optional<Finding> ofUpdate() {
+        return hasSuffered ? new UpdateCauses(round, job, seen).find() : Optional.empty();
     }
 
     private Optional<BadRelease> release() {
@@ -102,6 +109,9 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     }
 
     private List<Advice> adviceAfterAFailure() {
+        if (ofUpdate().isPresent()) {
+            return List.of();
+        }
         List<Advice> all = traffic().isEmpty()
                 ? JobAdvice.forOutage(symptoms(), seen.group())
                 : JobAdvice.of(symptoms(), seen.group(), probes());

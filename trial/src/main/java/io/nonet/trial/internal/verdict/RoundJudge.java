@@ -489,6 +489,7 @@ public final class RoundJudge {
         Limits limits = limitsOf(List.of(group));
         boolean judgesOutages = impact.kind() != Kind.OUTAGE;
         group.services().stream()
+                .filter(service -> !round.members().isAddress(service))
                 .map(ServiceBlock::name)
                 .filter(name -> judgesOutages
                         && traffic.stream()
