@@ -387,6 +387,12 @@ public enum FindingType {
             Accept.NO,
             "The text tells what Nomad did with a broken version, and when.",
             "Check that you can live with that time."),
+    RETRY(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "After each request that failed, the next one to another instance succeeded. So callers that try"
+                    + " again once would have noticed nothing.",
+            "If all your callers do that, as proxies usually do, say so with `--retry`."),
     DOWNTIME(
             Gravity.CONTEXT,
             Accept.NO,

@@ -146,6 +146,15 @@ public final class Trial {
         return this;
     }
 
+    /**
+     * Says that callers try a request that has failed once more, at another instance, as proxies do. A failure then does not count if the
+     * next request succeeds.
+     */
+    public Trial withRetry() {
+        builder.retries(true);
+        return this;
+    }
+
     /** Sets a check of your own. A run of it that takes longer than a minute is interrupted, and has failed. */
     public Trial check(JobCheck own) {
         builder.check(own);

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.request;
 
+import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
 import static io.nonet.pipeline.internal.request.TrialKeys.AGAINST;
 import static io.nonet.pipeline.internal.request.TrialKeys.CACHE;
 import static io.nonet.pipeline.internal.request.TrialKeys.CHECK;
@@ -48,7 +49,7 @@ public record RequestReader(Host host, Frontend frontend) {
     public TrialRequest.Builder of(Settings settings, List<JobFile> files) {
         TrialRequest.Builder request = new TrialRequest.Builder(files)
                 .selection(against(settings))
-                .writes(!settings.isOn(NO_WRITES))
+                .writes(!settings.isOn(NO_WRITES)).retries(settings.isOn(RETRY))
                 .seed(settings.number(SEED)
                         .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT)));
         settings.text(SERVICE).ifPresent(request::service);

@@ -63,6 +63,9 @@ public final class TrialKeys {
             "How long a service or a single instance may be down, such as 60s. Default: 5s after a"
                     + " crash, else not at all.");
 
+    public static final Key RETRY = Key.flag(
+            "retry", "Callers try a failed request once more, as proxies do: it does not count if the next one succeeds.");
+
     public static final Key CACHE = Key.repeated(
             "cache", "SERVICE|PATH", "A service, or a path in a task, whose data may be lost. Repeatable.");
 
@@ -92,8 +95,7 @@ public final class TrialKeys {
                             REQUEST_TIMEOUT,
                             SERVICE,
                             CHECK,
-                            MAX_OUTAGE,
-                            CACHE,
+                            MAX_OUTAGE, RETRY, CACHE,
                             NO_WRITES,
                             THROUGH,
                             HOLD,

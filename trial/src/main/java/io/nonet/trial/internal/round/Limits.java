@@ -13,9 +13,10 @@ import java.util.TreeSet;
  * @param hold how much longer each fault is kept
  * @param maxOutage how long a service or a single instance may be down; empty if the user did not say
  * @param caches the services, and the paths in tasks, whose data may be lost
+ * @param retries whether callers try a request that has failed once more
  */
-public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches) {
-    public static final Limits DEFAULT = new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of());
+public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches, boolean retries) {
+    public static final Limits DEFAULT = new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false);
 
     private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(2);
 
@@ -24,11 +25,11 @@ public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> 
     }
 
     public Limits withRequestTimeout(Duration timeout) {
-        return new Limits(timeout, hold, maxOutage, caches);
+        return new Limits(timeout, hold, maxOutage, caches, retries);
     }
 
     Limits withAnyOutage() {
-        return new Limits(requestTimeout, hold, maxOutage.or(() -> Optional.of(Duration.ofDays(1))), caches);
+        return new Limits(requestTimeout, hold, maxOutage.or(() -> Optional.of(Duration.ofDays(1))), caches, retries);
     }
 
     /** Whether one of the caches is a path, and not a service. */

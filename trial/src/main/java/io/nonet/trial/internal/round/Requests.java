@@ -90,6 +90,10 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
                 .isPresent();
     }
 
+    public static boolean hasTimedOut(Answered request) {
+        return request.error().equals(Optional.of("timeout"));
+    }
+
     /** When a request ended, on the timeline. */
     public static long end(Answered request) {
         return request.startNanos() + request.latency().toNanos();

@@ -139,6 +139,7 @@ public record TrialRequest(
         private long seed;
         private boolean hasControl = true;
         private boolean looksAtFiles = true;
+        private boolean retries;
         private boolean writes = true;
 
         public Builder(List<JobFile> files) {
@@ -215,6 +216,11 @@ public record TrialRequest(
             return this;
         }
 
+        public Builder retries(boolean value) {
+            retries = value;
+            return this;
+        }
+
         public Builder request(ServiceRequest request) {
             requests.add(request);
             return this;
@@ -238,7 +244,7 @@ public record TrialRequest(
                     service,
                     check,
                     through,
-                    new Limits(requestTimeout.orElse(Limits.DEFAULT.requestTimeout()), hold, maxOutage, caches),
+                    new Limits(requestTimeout.orElse(Limits.DEFAULT.requestTimeout()), hold, maxOutage, caches, retries),
                     requestTimeout.isPresent(),
                     Hidden.of(secrets),
                     seed,

@@ -90,7 +90,7 @@ public final class RoundJudge {
     private String mayFail(JobTried result) {
         Optional<Duration> maxOutage = round.limits().maxOutage();
         if (FindingType.FAILED_REQUESTS.isIn(result) && impact.kind() != Kind.CRASH) {
-            return "none (no crash)";
+            return round.limits().retries() ? "none after a retry" : "none (no crash)";
         }
         if (FindingType.DEPENDENCY.isIn(result)) {
             return "all, if answered";
@@ -421,8 +421,17 @@ public final class RoundJudge {
         }
         List<Span> accepted = acceptedOutages(groups);
         Limits limits = limitsOf(groups);
-        found.addAll(some.requests().judge(impact.kind(), round.instances(probe), limits, request -> accepted.stream()
-                .anyMatch(down -> explains(down, request))));
+        Retry retry = new Retry(some.requests());
+        found.addAll(some.requests()
+                .judge(
+                        impact.kind(),
+                        round.instances(probe),
+                        limits,
+                        request -> accepted.stream().anyMatch(down -> explains(down, request))
+                                || (limits.retries() && retry.hides(request))));
+        if (limits.retries() || found.stream().anyMatch(FindingType.FAILED_REQUESTS::matches)) {
+            retry.note(limits).ifPresent(findings::add);
+        }
         // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
         // outage.
         round.unready(some)

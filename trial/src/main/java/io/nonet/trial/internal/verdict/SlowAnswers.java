@@ -88,7 +88,7 @@ record SlowAnswers(Requests requests, Duration answer) {
     Optional<Finding> cutOff() {
         long count = requests.failed().stream()
                 .filter(request -> request.latency().compareTo(Requests.SLOW.dividedBy(2)) > 0
-                        && !request.error().equals(Optional.of("timeout")))
+                        && !Requests.hasTimedOut(request))
                 .count();
         return Optional.of(FindingType.CUT_OFF.finding(
                         "%s of service %s broke off while under way. An answer takes %s, and the instance ended before that."

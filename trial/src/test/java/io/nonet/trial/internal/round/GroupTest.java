@@ -20,7 +20,7 @@ class GroupTest {
             """)
     void isWaitedForOnlyIfAnEarlyEndOfItsDeploymentWouldChangeTheVerdict(String fields, int maxOutage, int wait) {
         Limits limits =
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(maxOutage)), Set.of());
+                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(maxOutage)), Set.of(), false);
 
         assertThat(TestingGroups.group(fields).timeToGiveUp(limits)).hasMinutes(wait);
     }
