@@ -361,6 +361,13 @@ public enum FindingType {
             Accept.NO,
             "Nomad gave an update up while Vault was sealed.",
             "Submit it again once Vault is unsealed."),
+    UNMOUNTED_VOLUME(
+            Gravity.NOTE,
+            Accept.NO,
+            "An image declares a volume, and the job mounts nothing there. So the program probably keeps data"
+                    + " in a place that each new container gets anew. Nonet then advises no second instance and no"
+                    + " canary.",
+            "Mount a `volume` at that path. If the job does not need the files, say so with `--cache /PATH`."),
     NO_WRITES(
             Gravity.NOTE,
             Accept.NO,

@@ -67,17 +67,19 @@ final class DiskReader {
         Map<String, File> files = new TreeMap<>();
         Map<String, String> hostNames = new TreeMap<>();
         Set<String> shells = new HashSet<>();
+        Set<String> unnamed = new HashSet<>();
         lines.map(line -> line.split("\t", -1)).forEach(fields -> {
             switch (fields[0]) {
                 case "storage" -> storages.add(storage(allocation, fields[1]));
                 case "cut" -> cuts.add(new Disk.Cut(place(fields[1]), fields[2], fields[3]));
                 case "host" -> hostNames.put(fields[1], fields[2]);
                 case "shell" -> shells.add(fields[1]);
+                case "unnamed" -> unnamed.add(fields[1]);
                 default -> files.put(fields[5], file(allocation, fields, mainTask));
             }
         });
         files.keySet().removeAll(rendered);
-        return new Disk(allocation, storages, files, cuts, hostNames, shells);
+        return new Disk(allocation, storages, files, cuts, hostNames, shells, unnamed);
     }
 
     private static File file(Allocation allocation, String[] fields, String mainTask) {

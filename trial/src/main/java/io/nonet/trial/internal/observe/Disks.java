@@ -99,7 +99,7 @@ public final class Disks {
     }
 
     private DataFiles files(Disk disk) {
-        return new DataFiles(disk, first.getOrDefault(disk.allocation().id(), disk));
+        return new DataFiles(disk, first.getOrDefault(disk.allocation().id(), disk), false);
     }
 
     private Optional<String> whyNotRead(Group group) {
@@ -113,9 +113,9 @@ public final class Disks {
         Map<String, Disk.File> files = new HashMap<>(seen.files());
         synced.getOrDefault(group.id(), Set.of())
                 .forEach(key -> files.computeIfPresent(key, (any, file) -> file.with(Disk.Sign.SYNCED)));
-        Disk disk = new Disk(allocation, seen.storages(), files, seen.cuts(), seen.hostNames(), seen.shells());
+        Disk disk = seen.with(files);
         first.putIfAbsent(allocation.id(), disk);
-        if (files(disk).mayHoldData()) {
+        if (files(disk).mayHoldData() || !disk.unnamedVolumes().isEmpty()) {
             withData.add(group.id());
         }
         return disk;

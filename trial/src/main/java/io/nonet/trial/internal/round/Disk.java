@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * @param cuts where the look ended, in folders with too many files
  * @param hostNames those of its containers, by their tasks
  * @param shells the tasks whose root process is a shell that has children
+ * @param unnamedVolumes the paths at which its images declare a volume, and nothing else is mounted
  */
 public record Disk(
         Allocation allocation,
@@ -27,13 +28,14 @@ public record Disk(
         Map<String, File> files,
         List<Cut> cuts,
         Map<String, String> hostNames,
-        Set<String> shells) {
+        Set<String> shells, Set<String> unnamedVolumes) {
     public Disk {
         storages = Collections.unmodifiableSet(new TreeSet<>(storages));
         files = Collections.unmodifiableMap(new TreeMap<>(files));
         cuts = List.copyOf(cuts);
         hostNames = Collections.unmodifiableMap(new TreeMap<>(hostNames));
         shells = Collections.unmodifiableSet(new TreeSet<>(shells));
+        unnamedVolumes = Collections.unmodifiableSet(new TreeSet<>(unnamedVolumes));
     }
 
     /** Where a file lies. */
@@ -146,6 +148,10 @@ public record Disk(
                             ? Arrays.compare(own, first, byBytes) >= 0
                             : own.length > first.length);
         }
+    }
+
+    public Disk with(Map<String, File> others) {
+        return new Disk(allocation, storages, others, cuts, hostNames, shells, unnamedVolumes);
     }
 
     /** Whether it may have such a file where nobody looked. */

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  *
  * @param first what each of them had when it was first seen healthy, by the id of its allocation
  * @param changes one for each time that the group was disturbed and came back
- * @param wroteData whether an instance has written something that looks like data, in this round or an earlier one
+ * @param wroteData whether an instance has written something that looks like data, in this round or an earlier one, or has a volume
+ *     of its image for that
  * @param notRead why nobody looked at its files; empty if somebody did
  */
 public record DiskRecord(Map<String, Disk> first, List<Change> changes, boolean wroteData, Optional<String> notRead) {

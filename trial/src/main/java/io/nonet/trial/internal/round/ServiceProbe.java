@@ -298,6 +298,11 @@ public record ServiceProbe(
         return call.protocol() == Protocol.HTTP;
     }
 
+    /** Whether the user has chosen it, and it is no mere question. */
+    public boolean asksForChanges() {
+        return isChosen && !call.method().matches("GET|HEAD");
+    }
+
     /** Whether it is a request in HTTP or gRPC, for which a program may have to ask others. */
     public boolean isRequest() {
         return speaksHttp() || call.protocol() == Protocol.GRPC;

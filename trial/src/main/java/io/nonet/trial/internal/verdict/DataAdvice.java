@@ -32,7 +32,7 @@ final class DataAdvice {
 
     /** For a task that is known to have lost data. If none of its files is sure to be that, those count that may be. */
     static DataAdvice forTask(Group group, DiskRecord disks, String task, boolean wasStopped) {
-        DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task));
+        DataLoss loss = DataLoss.of(disks, file -> !file.task().equals(task), true);
         if (!loss.data().isEmpty()) {
             return of(group, loss, wasStopped);
         }

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
+import java.util.stream.Collectors;
+
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -14,13 +16,17 @@ import org.jspecify.annotations.Nullable;
 public final class DataFiles {
     private static final Pattern OF_A_PROCESS =
             Pattern.compile(".*(?:[./]pid|\\.sock|[./]lock|/hsperfdata_[^/]*/\\d+)");
-    private static final Pattern DISPOSABLE = Pattern.compile("(?i).*cache.*|(?:.*/)?(?:tmp|temp)/.*|.*\\.tmp");
+    private static final Pattern CACHE = Pattern.compile("(?i).*cache.*");
+    private static final Pattern DISPOSABLE = Pattern.compile(CACHE + "|(?:.*/)?(?:tmp|temp)/.*|.*\\.tmp");
     private static final Pattern TEMPORARY = Pattern.compile("^(?:/var)?/tmp/");
     private static final Pattern DATABASE = Pattern.compile("(?i).*\\.(?:db|sqlite3?|rdb|mdb)");
     private static final Pattern OUTPUT =
             Pattern.compile("(?i)(?:.*/)?logs?/.*|.*\\.(?:out|err)|.*(?:access|error|debug|std)[^/]*log[^/]*");
     /** Where data is kept, such a file may be the journal of a database. */
     private static final Pattern LOG = Pattern.compile("(?i).*[./]log(?:\\.[\\w.]+)?");
+
+    /** So many new files in one storage come from requests. A program that is idle makes few. */
+    private static final int PILE = 10;
 
     /** How much speaks for a file being data, from least to most. */
     enum Weight {
@@ -44,13 +50,18 @@ public final class DataFiles {
     private final Disk atStart;
     private final Map<String, Weight> weights = new HashMap<>();
 
-    /** Weighs the files of a disk against what it had when its instance was first seen healthy. */
-    public DataFiles(Disk disk, Disk atStart) {
+    /**
+     * Weighs the files of a disk against what it had when its instance was first seen healthy.
+     *
+     * @param getsWrites whether the instance gets requests that are meant to change something
+     */
+    public DataFiles(Disk disk, Disk atStart, boolean getsWrites) {
         this.disk = disk;
         this.atStart = atStart;
         disk.files()
                 .forEach((key, file) ->
                         weights.put(key, weigh(file, atStart.files().get(key))));
+        weighPiles(getsWrites);
         List<File> live = disk.files().entrySet().stream()
                 .filter(entry -> weight(entry.getKey()) == Weight.LIVE)
                 .map(Map.Entry::getValue)
@@ -62,6 +73,24 @@ public final class DataFiles {
                     || (weight(key) == Weight.DISPOSABLE && file.has(Sign.BINARY));
             if (mayBelong && live.stream().anyMatch(file::liesWith)) {
                 weights.put(key, Weight.DATA);
+            }
+        });
+    }
+
+    /** Files that requests leave count wherever they lie. Only a cache that reads have filled does not. */
+    private void weighPiles(boolean getsWrites) {
+        Map<String, File> added = new HashMap<>(disk.files());
+        added.entrySet()
+                .removeIf(entry -> atStart.files().containsKey(entry.getKey())
+                        || weight(entry.getKey()) == Weight.NOTHING
+                        || entry.getValue().has(Sign.LOG)
+                        || (!getsWrites && matches(CACHE, entry.getValue())));
+        Map<String, Long> byStorage =
+                added.values().stream().collect(Collectors.groupingBy(File::storage, Collectors.counting()));
+        added.forEach((key, file) -> {
+            Weight least = getsWrites && !matches(CACHE, file) ? Weight.DATA : Weight.UNSURE;
+            if (byStorage.getOrDefault(file.storage(), 0L) >= PILE && !weight(key).isAtLeast(least)) {
+                weights.put(key, least);
             }
         });
     }

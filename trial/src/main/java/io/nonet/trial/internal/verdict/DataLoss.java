@@ -59,18 +59,23 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
 
     /** What a group has lost in a round. */
     public static DataLoss of(DiskRecord disks) {
-        return of(disks, file -> false);
+        return of(disks, file -> false, false);
     }
 
-    /** What a group has lost in a round, as if the ignored files had never been written. */
-    public static DataLoss of(DiskRecord disks, Predicate<File> ignored) {
+    /**
+     * What a group has lost in a round, as if the ignored files had never been written.
+     *
+     * @param getsWrites whether it gets requests that are meant to change something
+     */
+    static DataLoss of(DiskRecord disks, Predicate<File> ignored, boolean getsWrites) {
         List<Outcome> outcomes = new ArrayList<>();
         Map<String, Place> unseen = new TreeMap<>();
         for (DiskRecord.Change change : disks.changes()) {
             for (Disk disk : change.before()) {
                 Disk atStart = disks.first().getOrDefault(disk.allocation().id(), disk);
-                outcomes.addAll(
-                        new Handover(without(ignored, disk), atStart, change.before(), change.after()).outcomes());
+                Disk old = without(ignored, disk);
+                DataFiles files = new DataFiles(old, atStart, getsWrites);
+                outcomes.addAll(new Handover(old, files, change.before(), change.after()).outcomes());
             }
             Stream.concat(change.before().stream(), change.after().stream())
                     .flatMap(disk -> disk.cuts().stream())
@@ -86,7 +91,7 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
     private static Disk without(Predicate<File> ignored, Disk disk) {
         Map<String, File> files = new HashMap<>(disk.files());
         files.values().removeIf(ignored);
-        return new Disk(disk.allocation(), disk.storages(), files, disk.cuts(), disk.hostNames(), disk.shells());
+        return disk.with(files);
     }
 
     /** The data that replacements run without. */
@@ -116,25 +121,29 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
                 : Optional.of(false);
     }
 
-    /**
-     * What the loss means for a group.
-     *
-     * @param checkPassed whether the user's check passed afterwards: the job may get its data back in a way that only that can see
-     */
-    public List<Finding> findings(Group group, boolean checkPassed) {
+    /** What else is known of a group whose files were lost. It may get its data back in a way that files do not show. */
+    enum Evidence {
+        NONE,
+        CHECK_PASSED,
+        RECORDS_ARE_THERE,
+        HAS_PEERS
+    }
+
+    /** What the loss means for a group. */
+    List<Finding> findings(Group group, Evidence evidence) {
         List<Finding> findings = new ArrayList<>();
         String excuse = "If the job gets it back, show that with --check; if it does not need it, say so with --cache.";
         where(Fate.LEFT_BEHIND)
                 .map(files -> "The data of " + group + " was left behind: its replacement started without " + files)
-                .ifPresent(text -> findings.add(loss(FindingType.DATA_LEFT_BEHIND, text, excuse, checkPassed)));
+                .ifPresent(text -> findings.add(loss(FindingType.DATA_LEFT_BEHIND, text, excuse, evidence)));
         paths(Fate.NOT_USED, Fate.NAMED_AFTER_HOST)
                 .map(files -> "The data of " + group + " is still there, but its replacement made new files beside it,"
                         + " and does not use " + files)
-                .ifPresent(text -> findings.add(loss(FindingType.DATA_NOT_USED, text, excuse, checkPassed)));
+                .ifPresent(text -> findings.add(loss(FindingType.DATA_NOT_USED, text, excuse, evidence)));
         paths(Fate.SHRUNK)
                 .map(files -> "After its restart, " + group + " has less in " + files + " than before, or nothing")
                 .ifPresent(text -> findings.add(loss(
-                        FindingType.DATA_SHRUNK, text, "If it only tidied up, show that with --check.", checkPassed)));
+                        FindingType.DATA_SHRUNK, text, "If it only tidied up, show that with --check.", evidence)));
         where(Fate.NO_DATA)
                 .ifPresent(
                         files -> findings.add(
@@ -144,10 +153,15 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
         return findings;
     }
 
-    private static Finding loss(FindingType type, String text, String excuse, boolean checkPassed) {
-        return checkPassed
-                ? type.excused(text + ". Your check passed nevertheless.", Optional.empty())
-                : type.finding(text + ". " + excuse);
+    private static Finding loss(FindingType type, String text, String excuse, Evidence evidence) {
+        return switch (evidence) {
+            case NONE -> type.finding(text + ". " + excuse);
+            case CHECK_PASSED -> type.excused(text + ". Your check passed nevertheless.", Optional.empty());
+            case RECORDS_ARE_THERE -> type.excused(text + ". Your records were there nevertheless.", Optional.empty());
+            case HAS_PEERS ->
+                FindingType.NOT_SHOWN.finding(
+                        text + ". Nonet cannot tell whether its peers gave that back; show it with --records or --check.");
+        };
     }
 
     /** What Nonet cannot tell about a group's files. */

@@ -174,8 +174,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     boolean mayHaveTwin() {
         return traffic().stream().anyMatch(some -> some.probe().speaksHttp())
                 && traffic().stream()
-                        .noneMatch(some -> some.probe().isChosen()
-                                && !some.probe().call().method().matches("GET|HEAD"))
+                        .noneMatch(some -> some.probe().asksForChanges())
                 && traffic().stream()
                         .allMatch(some ->
                                 some.writes().isEmpty() && some.noWrites().isEmpty())

@@ -1,5 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
+import java.util.ArrayList;
+
+import io.nonet.trial.internal.verdict.DataLoss.Evidence;
+import io.nonet.trial.internal.verdict.DataLoss.Fate;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -46,7 +50,8 @@ final class GroupData {
                 disks,
                 file -> isCache(file)
                         || writes().anyMatch(one -> one.task().equals(file.task())
-                                && one.areAllThere().orElse(false)));
+                                && one.areAllThere().orElse(false)),
+                round.trafficOf(group).stream().anyMatch(some -> some.probe().asksForChanges()));
     }
 
     private boolean isCache(String service) {
@@ -74,21 +79,65 @@ final class GroupData {
         return written.stream().flatMap(some -> some.writes().stream());
     }
 
+    /** Whether anything says that it has state, which is no cache. */
+    boolean mayHaveState() {
+        boolean isAllCache = !group.services().isEmpty()
+                && group.services().stream().allMatch(service -> isCache(service.name()));
+        return !isAllCache
+                && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
+                        || !unnamedVolumes().isEmpty()
+                        || round.trafficOf(group).stream()
+                                .filter(some -> !isCache(some.probe().service()))
+                                .anyMatch(some -> some.probe().asksForChanges()
+                                        || some.writes().isPresent()
+                                        || some.noWrites().isPresent()));
+    }
+
+    private List<String> unnamedVolumes() {
+        return disks.changes().stream()
+                .flatMap(change -> change.before().stream())
+                .flatMap(disk -> disk.unnamedVolumes().stream())
+                .filter(path -> !round.limits().isInCache(path))
+                .distinct()
+                .toList();
+    }
+
     /** Empty if it has none, or nobody can tell. */
     Optional<Boolean> isKept() {
-        return Stream.concat(writes().map(Writes::areAllThere), Stream.of(files.withData()))
+        Optional<Boolean> byFiles = files.withData().filter(kept -> kept || evidence(false) == Evidence.NONE);
+        return Stream.concat(writes().map(Writes::areAllThere), Stream.of(byFiles))
                 .flatMap(Optional::stream)
                 .reduce(Boolean::logicalAnd)
                 .filter(kept -> !kept || writes().allMatch(one -> one.notRead().isEmpty()));
     }
 
-    /** @param checkPassed whether the user's check passed afterwards, which excuses lost files but no lost record */
+    /** What may outrank its files. Nothing outranks a lost record. */
+    private Evidence evidence(boolean checkPassed) {
+        if (writes().anyMatch(one -> one.lost() > 0)) {
+            return Evidence.NONE;
+        }
+        if (checkPassed) {
+            return Evidence.CHECK_PASSED;
+        }
+        if (written.stream()
+                .filter(some -> some.probe().isChosen())
+                .anyMatch(some -> some.writes().flatMap(Writes::areAllThere).orElse(false))) {
+            return Evidence.RECORDS_ARE_THERE;
+        }
+        return round.members().hasPeers(group) ? Evidence.HAS_PEERS : Evidence.NONE;
+    }
+
+    /** @param checkPassed whether the user's check passed afterwards */
     List<Finding> findings(boolean checkPassed) {
-        return Stream.concat(
-                        written.stream()
-                                .flatMap(some -> some.writes().map(writes -> judge(some.probe(), writes)).stream()),
-                        files.findings(group, checkPassed && writes().allMatch(one -> one.lost() == 0)).stream())
-                .toList();
+        List<Finding> findings = new ArrayList<>();
+        written.forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some.probe(), writes))));
+        findings.addAll(files.findings(group, evidence(checkPassed)));
+        if (mayHaveState() && isKept().isEmpty() && files.data().isEmpty() && !unnamedVolumes().isEmpty()) {
+            findings.add(FindingType.UNMOUNTED_VOLUME.finding("An image of " + group + " declares a volume at "
+                    + Phrases.some(unnamedVolumes()) + ", and the job mounts nothing there. Each new container starts"
+                    + " without what the last one kept in it. Mount a volume, or say with --cache that it may be lost."));
+        }
+        return findings;
     }
 
     private static Finding judge(ServiceProbe probe, Writes writes) {
@@ -111,7 +160,9 @@ final class GroupData {
     /** Adds what would have kept the data. */
     void explain(Causes causes) {
         boolean wasStopped = round.impact().stopsInstances();
-        DataAdvice.of(group, files, wasStopped).addTo(causes);
+        if (evidence(false) == Evidence.NONE) {
+            DataAdvice.of(group, files, wasStopped).addTo(causes);
+        }
         writes().filter(writes -> writes.lost() > 0 && !writes.looksLikeACache())
                 .forEach(writes -> {
                     if (files.data().stream().noneMatch(file -> file.task().equals(writes.task()))) {

@@ -36,9 +36,9 @@ final class Handover {
      * @param before all instances then
      * @param after all instances once the group is back
      */
-    Handover(Disk old, Disk atStart, List<Disk> before, List<Disk> after) {
+    Handover(Disk old, DataFiles files, List<Disk> before, List<Disk> after) {
         this.old = old;
-        this.files = new DataFiles(old, atStart);
+        this.files = files;
         this.after = after;
         this.heirs = after.stream()
                 .filter(next -> areOne(next, old) || before.stream().noneMatch(other -> areOne(next, other)))

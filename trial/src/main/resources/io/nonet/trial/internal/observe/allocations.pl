@@ -5,6 +5,7 @@
 #                                            "file PLACE STORAGE SIZE CHECKSUM KEY PATH TASK FOLDER SIGNS" for each file in them that
 #                                            was written since SINCE;
 #                                            "cut PLACE FOLDER KEY" if it left out that key, and all that come later level by level;
+#                                            "unnamed PATH" for each volume of an image at which nothing else is mounted;
 #                                            "host TASK NAME" for each container, and "shell TASK" if a shell runs the task's program
 #
 # A storage has the same name for two allocations on a node only if they share its files. If MOVES is 1, the allocation's disk may move
@@ -307,7 +308,9 @@ sub volumes {
             next if $point eq '/' || $_->{options} !~ /^rw/ || $_->{type} =~ /tmpfs/ || $source =~ /$id/ || $seen{"$_->{device} $source"}++;
             next if $point =~ m{^/(?:(?:dev|proc|sys)(?:/|$)|etc/(?:hostname|hosts|resolv\.conf)$)};
             next if !-e "$task->{root}$point" || $of_node{inode("$task->{root}$point")};
-            storage(place => $source =~ m{/[0-9a-f]{64}/_data$} ? 'unnamed-volume' : 'volume', name => "mount $source",
+            my $is_unnamed = $source =~ m{/[0-9a-f]{64}/_data$};
+            line('unnamed', $point) if $is_unnamed;
+            storage(place => $is_unnamed ? 'unnamed-volume' : 'volume', name => "mount $source",
                 folder => "$task->{root}$point", key => "$task->{name}:$point", shown => $point, task => $task->{name});
         }
         container($task, @mounts) if $task->{container};

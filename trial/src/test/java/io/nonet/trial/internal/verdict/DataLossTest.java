@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.verdict;
 
+import java.util.stream.IntStream;
+
+import io.nonet.trial.internal.verdict.DataLoss.Evidence;
 import static io.nonet.trial.internal.verdict.TestingDisks.container;
 import static io.nonet.trial.internal.verdict.TestingDisks.disk;
 import static io.nonet.trial.internal.verdict.TestingDisks.replaced;
@@ -89,12 +92,31 @@ class DataLossTest {
         assertThat(loss.outcomes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            /tmp/uploads,    30, true,  LEFT_BEHIND
+            /app/uploads,    30, true,  LEFT_BEHIND
+            /var/cache/app,  30, true,  MAYBE_LEFT_BEHIND
+            /tmp/sessions,   30, false, MAYBE_LEFT_BEHIND
+            /app/__pycache__, 30, false, NO_DATA
+            /tmp/uploads,    3,  true,  NO_DATA
+            """)
+    void filesThatRequestsLeaveCountWhereverTheyLie(String folder, int files, boolean getsWrites, Fate fate) {
+        String[] pile = IntStream.range(0, files).mapToObj(i -> folder + "/" + i + " a" + i).toArray(String[]::new);
+        DiskRecord disks = replaced(container("old"), container("old", pile), container("new"));
+
+        assertThat(DataLoss.of(disks, file -> false, getsWrites).outcomes())
+                .hasSize(files)
+                .map(Outcome::fate)
+                .containsOnly(fate);
+    }
+
     @Test
     void aLostLogIsOnlyNoted() {
         DataLoss loss = DataLoss.of(
                 replaced(container("old"), container("old", "/app/requests.log ab OPEN LOG"), container("new")));
 
-        assertThat(loss.findings(GROUP, false))
+        assertThat(loss.findings(GROUP, Evidence.NONE))
                 .extracting(Finding::kind, Finding::id)
                 .containsExactly(tuple(Finding.NOTE, "other-files"));
     }
@@ -103,7 +125,7 @@ class DataLossTest {
     void losingWhatMayBeDataIsNotCheckedAndNoFailure() {
         DataLoss loss = DataLoss.of(replaced(container("old"), container("old", "/app/upload a"), container("new")));
 
-        assertThat(loss.findings(GROUP, false)).isEmpty();
+        assertThat(loss.findings(GROUP, Evidence.NONE)).isEmpty();
         assertThat(loss.notChecked(GROUP)).singleElement().asString().contains("/app/upload");
         assertThat(loss.withData()).isEmpty();
     }
@@ -122,7 +144,7 @@ class DataLossTest {
 
         assertThat(loss.withData().stream()).isEqualTo(hasIt ? List.of(true) : List.of());
         assertThat(loss.notChecked(GROUP)).hasSize(hasIt ? 0 : 1);
-        assertThat(loss.findings(GROUP, false)).isEmpty();
+        assertThat(loss.findings(GROUP, Evidence.NONE)).isEmpty();
     }
 
     @ParameterizedTest
@@ -170,7 +192,7 @@ class DataLossTest {
     void anIgnoredFileMakesNoDataOfItsNeighbours() {
         DiskRecord disks = replaced(container("old", "/db/wal a SYNCED", "/db/control b"), container("new"));
 
-        assertThat(DataLoss.of(disks, file -> file.path().equals("/db/wal")).data())
+        assertThat(DataLoss.of(disks, file -> file.path().equals("/db/wal"), false).data())
                 .isEmpty();
     }
 
@@ -179,11 +201,11 @@ class DataLossTest {
         DataLoss loss = DataLoss.of(replaced(container("old", "/db/wal a SYNCED"), container("new")));
 
         assertThat(failures(loss)).containsExactly("data-left-behind");
-        assertThat(loss.findings(GROUP, true)).extracting(Finding::kind).containsExactly(Finding.NOTE);
+        assertThat(loss.findings(GROUP, Evidence.CHECK_PASSED)).extracting(Finding::kind).containsExactly(Finding.NOTE);
     }
 
     private static List<String> failures(DataLoss loss) {
-        return loss.findings(GROUP, false).stream()
+        return loss.findings(GROUP, Evidence.NONE).stream()
                 .filter(finding -> finding.kind().equals(Finding.FAILURE))
                 .map(Finding::id)
                 .toList();
