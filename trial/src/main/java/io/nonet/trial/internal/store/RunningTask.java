@@ -14,11 +14,14 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A running task of an allocation, as its program sees it. It holds secrets, so {@link #toString} shows only its name. */
@@ -38,10 +41,13 @@ public final class RunningTask {
      *
      * @param name as the kernel knows it
      * @param arguments with its own name first, or the title that it has put there
+     * @param ports the TCP ports that it listens on, in its own network namespace. A socket that it shares with its parent counts only
+     *     for the parent, and one on the loopback address not at all if another process has that port on the outside.
      */
-    record Program(String name, List<String> arguments) {
+    record Program(String name, List<String> arguments, Set<Integer> ports) {
         Program {
             arguments = List.copyOf(arguments);
+            ports = Set.copyOf(ports);
         }
 
         boolean isAnyOf(String... names) {
@@ -98,7 +104,9 @@ public final class RunningTask {
         List<Program> programs = new ArrayList<>();
         addMissing(found.path("variables"), variables);
         for (JsonNode program : found.path("processes")) {
-            programs.add(new Program(program.path("name").asText(), texts(program.path("arguments"))));
+            Set<Integer> ports =
+                    program.path("ports").valueStream().map(JsonNode::asInt).collect(Collectors.toSet());
+            programs.add(new Program(program.path("name").asText(), texts(program.path("arguments")), ports));
             addMissing(program.path("variables"), variables);
         }
         List<String> arguments = new ArrayList<>(texts(found.path("arguments")));
@@ -152,6 +160,22 @@ public final class RunningTask {
 
     public String name() {
         return name;
+    }
+
+    /** The TCP ports that its programs listen on, as they see them: before any mapping by Docker or Nomad. */
+    public Set<Integer> ports() {
+        return programs.stream().flatMap(program -> program.ports().stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * This task with only the programs that listen on one of these ports, so that a proxy does not pass for the server beside it. The
+     * arguments, variables and files stay whole, since logins come from them.
+     */
+    public RunningTask behind(Set<Integer> ports) {
+        List<Program> listening = programs.stream()
+                .filter(program -> !Collections.disjoint(program.ports(), ports))
+                .toList();
+        return new RunningTask(name, listening, variables, arguments, files);
     }
 
     List<Program> programs() {

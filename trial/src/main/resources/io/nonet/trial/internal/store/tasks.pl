@@ -1,10 +1,11 @@
 # Looks at the running tasks of an allocation on its Nomad client. Prints JSON, which has secrets.
 #
-#   tasks ID                    a list of {name, process, folder, variables, arguments, processes: [{name, arguments, variables}]}
+#   tasks ID                    a list of {name, process, folder, variables, arguments, processes: [{name, arguments, variables, ports}]}
 #   files PROCESS FOLDER PATH   the texts of the files at this path, as this process sees them from this folder. A path that ends in
 #                               a slash stands for the files *.conf in it.
 use strict;
 use warnings;
+use feature 'state';
 use JSON::PP;
 
 my $ALLOCATIONS = '/var/lib/nomad/alloc';
@@ -32,6 +33,45 @@ sub containers {
     my ($id) = @_;
     my @ids = qx(docker ps --quiet --filter label=com.hashicorp.nomad.alloc_id=$id 2>/dev/null) =~ /\w+/g or return;
     return @{decode_json(qx(docker inspect @ids 2>/dev/null) || '[]')};
+}
+
+# The inodes of a process's sockets, as keys.
+sub sockets {
+    my ($process) = @_;
+    state %sockets_of;
+    return $sockets_of{$process} //=
+        {map { (readlink("/proc/$process/fd/$_") // '') =~ /^socket:\[(\d+)\]/ ? ($1 => 1) : () } entries("/proc/$process/fd")};
+}
+
+# The TCP sockets that listen in a process's network namespace.
+sub listeners {
+    my ($process) = @_;
+    my @listeners;
+    for my $table (qw(tcp tcp6)) {
+        open my $file, '<', "/proc/$process/net/$table" or next;
+        while (<$file>) {
+            my (undef, $local, undef, $state, @rest) = split;
+            next if $state ne '0A';
+            my ($address, $port) = split /:/, $local;
+            # The kernel prints each four bytes as a number in its own byte order.
+            my $bytes = pack 'L*', map { hex } unpack '(A8)*', $address;
+            my $is_loopback = $bytes =~ /^(?:\x7f...|\0{10}\xff\xff\x7f...|\0{15}\x01)\z/s;
+            push @listeners, {port => hex $port, inode => $rest[5], is_loopback => $is_loopback};
+        }
+    }
+    return @listeners;
+}
+
+# The ports on which clients reach this very process. A socket that it has inherited counts for its parent, as long as that holds it.
+# One on the loopback address does not count if another process has the same port on the outside.
+sub ports {
+    my ($process, $parent) = @_;
+    my ($own, $inherited) = (sockets($process), sockets($parent));
+    return if !%$own;
+    my @listeners = listeners($process);
+    my %is_taken = map { $_->{port} => 1 } grep { !$_->{is_loopback} && !$own->{$_->{inode}} } @listeners;
+    return map { $_->{port} }
+        grep { $own->{$_->{inode}} && !$inherited->{$_->{inode}} && !($_->{is_loopback} && $is_taken{$_->{port}}) } @listeners;
 }
 
 # A task's processes descend from its container's first one or from its executor, or have the task in their environment.
@@ -79,6 +119,7 @@ sub tasks {
             name => text("/proc/$process/comm") =~ s/\n\z//r,
             arguments => [split /\0/, text("/proc/$process/cmdline")],
             variables => [split /\0/, text("/proc/$process/environ")],
+            ports => [ports($process, $parent_of{$process})],
         };
     }
     return map { +{name => $_, %{$tasks{$_}}} } sort keys %tasks;
