@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.postgresql.ssl.NonValidatingFactory;
 
 /** PostgreSQL: a table in the job's database. */
 final class PostgreSql implements Protocol {
@@ -36,6 +37,8 @@ final class PostgreSql implements Protocol {
         Optional<String> database =
                 task.setting("POSTGRES_DB", "POSTGRES_DATABASE", "POSTGRESQL_DATABASE", "PGDATABASE");
         List<Login> logins = new ArrayList<>();
+        // Patroni creates no database, whatever the variables of the image below it say.
+        superuser(task).ifPresent(login -> logins.addAll(List.of(login.in(database.orElse("postgres")), login)));
         logins.add(new Login(user, password, database.orElse(user)));
         logins.add(new Login(user, password, database.orElse("postgres")));
         task.setting(
@@ -44,7 +47,33 @@ final class PostgreSql implements Protocol {
                         "POSTGRESQL_ADMIN_PASSWORD",
                         "PGPASSWORD")
                 .ifPresent(admin -> logins.add(new Login("postgres", admin, database.orElse("postgres"))));
-        return logins;
+        // A server may offer TLS and allow only "hostnossl". The driver would connect again for that, which a wire forbids.
+        return Stream.concat(logins.stream(), logins.stream().map(login -> login.with(Login.Tls.NEVER)))
+                .distinct()
+                .toList();
+    }
+
+    /** That of Spilo or Patroni, whose variables win over its file. */
+    private static Optional<Login> superuser(RunningTask task) {
+        List<String> files = Stream.concat(
+                        task.arguments().stream()
+                                .filter(word -> word.matches("[^\\s=]+\\.ya?ml"))
+                                .distinct()
+                                .flatMap(path -> task.files(path).stream()),
+                        task.variable("PATRONI_CONFIGURATION").stream())
+                .toList();
+        String user = task.setting("PATRONI_SUPERUSER_USERNAME", "PGUSER_SUPERUSER")
+                .or(() -> ofSuperuser(files, "username"))
+                .orElse("postgres");
+        return task.setting("PATRONI_SUPERUSER_PASSWORD", "PGPASSWORD_SUPERUSER")
+                .or(() -> ofSuperuser(files, "password"))
+                .map(password -> new Login(user, password, "postgres"));
+    }
+
+    private static Optional<String> ofSuperuser(List<String> files, String key) {
+        return files.stream()
+                .flatMap(text -> Words.inYaml(text, "postgresql", "authentication", "superuser", key).stream())
+                .findFirst();
     }
 
     @Override
@@ -54,7 +83,10 @@ final class PostgreSql implements Protocol {
         // Even an empty one keeps the driver from reading the caller's own ~/.pgpass.
         settings.setProperty("password", login.password());
         settings.setProperty("socketFactory", Wire.Sockets.class.getName());
-        settings.setProperty("sslmode", "disable");
+        settings.setProperty("sslmode", login.tls() == Login.Tls.NEVER ? "disable" : "prefer");
+        // The default factory would show the caller's own certificate from ~/.postgresql.
+        settings.setProperty("sslfactory", NonValidatingFactory.class.getName());
+        settings.setProperty("sslResponseTimeout", "0");
         settings.setProperty("gssEncMode", "disable");
         settings.setProperty("connectTimeout", "0");
         // Otherwise the driver logs in from another thread.

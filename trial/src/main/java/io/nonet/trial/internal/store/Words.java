@@ -5,8 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Finds values in command lines and in files of settings. Each method accepts any text, and skips what it does not understand. */
 final class Words {
@@ -38,6 +46,47 @@ final class Words {
                             : value.replaceFirst("\\s#.*", "").strip());
         });
         return variables;
+    }
+
+    /** The values of a Go program's option, which has one dash or two, and its value after a space or an equals sign. */
+    static List<String> option(List<String> arguments, String... names) {
+        List<String> values = new ArrayList<>();
+        for (int at = 0; at < arguments.size(); at++) {
+            String[] parts = arguments.get(at).split("=", 2);
+            if (parts[0].startsWith("-") && List.of(names).contains(parts[0].replaceFirst("--?", ""))) {
+                if (parts.length == 2) {
+                    values.add(parts[1]);
+                } else if (at + 1 < arguments.size()) {
+                    values.add(arguments.get(at + 1));
+                }
+            }
+        }
+        return values;
+    }
+
+    /** The value below these keys of a YAML text, as it is written: a password such as 007 is no number. */
+    static Optional<String> inYaml(String text, String... keys) {
+        Optional<Node> node;
+        try {
+            node = new Compose(LoadSettings.builder().build()).composeString(text);
+        } catch (YamlEngineException quotesTheText) {
+            return Optional.empty();
+        }
+        for (String key : keys) {
+            node = node.flatMap(parent -> below(parent, key));
+        }
+        return node.orElse(null) instanceof ScalarNode value && !value.getValue().isEmpty()
+                ? Optional.of(value.getValue())
+                : Optional.empty();
+    }
+
+    private static Optional<Node> below(Node parent, String key) {
+        List<NodeTuple> entries = parent instanceof MappingNode map ? map.getValue() : List.of();
+        return entries.stream()
+                .filter(entry -> entry.getKeyNode() instanceof ScalarNode name
+                        && name.getValue().equals(key))
+                .map(NodeTuple::getValueNode)
+                .findFirst();
     }
 
     /** The words of a line of {@code redis.conf}. A word may be in quotes; in double ones, a backslash escapes. */

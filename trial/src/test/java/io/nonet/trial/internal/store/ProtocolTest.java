@@ -63,7 +63,7 @@ class ProtocolTest {
 
         assertThat(new PostgreSql().logins(task))
                 .startsWith(new Login("u", "p", "d"))
-                .endsWith(new Login("postgres", "q", "d"));
+                .contains(new Login("postgres", "q", "d"));
     }
 
     @Test
