@@ -164,6 +164,13 @@ public enum FindingType {
             "A database or a broker acknowledged records that were missing afterwards.",
             "If all older records are gone, put its data on a volume. If only the last ones are, make the server"
                     + " save before it acknowledges. If it is a cache, say so with `--cache SERVICE`."),
+    RECORDS_SPLIT(
+            Gravity.LOSS,
+            Accept.YES,
+            "The instances of a service acknowledged records, and some instances lack what others have. Each"
+                    + " keeps its own data, so callers find a record only by luck.",
+            "Keep the data in a database or on storage that all instances share, or run a single instance. If"
+                    + " it is a cache, or callers know which instance has what, say so with `--cache SERVICE`."),
     DATA_LEFT_BEHIND(
             Gravity.LOSS,
             Accept.YES,
@@ -371,7 +378,8 @@ public enum FindingType {
     NO_WRITES(
             Gravity.NOTE,
             Accept.NO,
-            "Nonet could not write to such a server, for example because its login failed.",
+            "Nonet could not write to a database or a broker, for example because its login failed. If the service"
+ + " then got only TCP connections, and you gave no check, the result is inconclusive.",
             "Remove the reason in the text, or check the data with `--check`."),
     STOPPED_WITHOUT_DELAY(
             Gravity.NOTE,

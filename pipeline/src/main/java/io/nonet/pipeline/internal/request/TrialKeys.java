@@ -70,7 +70,7 @@ public final class TrialKeys {
             "cache", "SERVICE|PATH", "A service, or a path in a task, whose data may be lost. Repeatable.");
 
     public static final Key NO_WRITES =
-            Key.flag("no-writes", "Write no numbered records to the jobs' PostgreSQL, MySQL, Redis or AMQP servers.");
+            Key.flag("no-writes", "Write no numbered records to the jobs' databases and brokers.");
 
     public static final Key THROUGH = Key.text(
                     "through",

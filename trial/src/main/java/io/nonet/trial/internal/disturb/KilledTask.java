@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.trial.internal.traffic.Leader;
+
 import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -15,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends SIGKILL to each lasting task of each group, in one of its instances. */
+/** Sends SIGKILL to each lasting task of each group, in one of its instances. A replicated store loses its leader, and then another. */
 final class KilledTask implements Disturber {
     @Override
     public Impact impact() {
@@ -31,7 +33,9 @@ final class KilledTask implements Disturber {
                     .anyMatch(service -> groups.stream().anyMatch(other -> other.provides(service.name())));
             if (!tasks.isEmpty() && !isNeeded && kill(stage, group, tasks.element())) {
                 groups.add(group);
-                tasks.remove();
+                if (!stage.victims.hasMembersLeft(group)) {
+                    tasks.remove();
+                }
             }
         });
     }
@@ -49,7 +53,15 @@ final class KilledTask implements Disturber {
             // It has ended with a task that it needs.
             return false;
         }
-        Task victim = running.get(stage.victims.random.nextInt(running.size()));
+        Optional<Leader> leader = stage.setup.clients().leaderIn(group)
+                .filter(own -> own.task().equals(name))
+                .filter(own -> running.stream().anyMatch(task -> task.allocation().id().equals(own.allocation())));
+        List<Task> next = running.stream()
+                .filter(task -> leader.isPresent() && stage.victims.isNext(group, leader.get(), task.allocation()))
+                .toList();
+        List<Task> choice = next.isEmpty() ? running : next;
+        Task victim = choice.get(stage.victims.random.nextInt(choice.size()));
+        leader.ifPresent(own -> stage.victims.hits(group, own, victim.allocation()));
         Optional<TaskState.Event> before = victim.reload().lastEvent("Terminated");
         stage.story.step("kill " + victim.description(), victim::kill);
         stage.waits.forCluster("the task has ended", Polling.SOON, Waits.that(() -> !victim.reload()

@@ -1,5 +1,9 @@
 package io.nonet.trial.internal.disturb;
 
+import java.util.EnumSet;
+import io.nonet.trial.internal.traffic.Leader;
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.topology.NodeSpec;
@@ -35,6 +39,15 @@ public final class Victims {
     private final Set<Group> hit = new HashSet<>();
     private final Map<Group, Deque<String>> tasksLeft = new LinkedHashMap<>();
 
+    /** For each replicated store, the members that were not hit yet. */
+    private final Map<Group, Set<Member>> membersLeft = new LinkedHashMap<>();
+
+    /** In the order in which they are aimed at. */
+    private enum Member {
+        LEADER,
+        FOLLOWER
+    }
+
     Victims(Setup setup, Random random) {
         this.setup = setup;
         this.cluster = setup.cluster();
@@ -54,11 +67,32 @@ public final class Victims {
 
     /** The groups that the disturbance aims at, and has not hit yet. */
     private List<Group> missed() {
-        return aimedAt.stream().filter(group -> !hit.contains(group)).toList();
+        return aimedAt.stream().filter(group -> !hit.contains(group) || hasMembersLeft(group)).toList();
     }
 
     void hits(Group group) {
         hit.add(group);
+    }
+
+    /** Whether a group is a replicated store, of which not both the leader and another member were hit. */
+    boolean hasMembersLeft(Group group) {
+        return !membersLeft.getOrDefault(group, Set.of()).isEmpty();
+    }
+
+    /** Whether an instance of a replicated store is what is to be hit next: first the leader, then another. */
+    boolean isNext(Group group, Leader leader, Allocation instance) {
+        return membersLeft.computeIfAbsent(group, any -> EnumSet.allOf(Member.class)).stream()
+                .findFirst()
+                .equals(Optional.of(member(leader, instance)));
+    }
+
+    /** Call it for a group of which {@link #isNext} was asked. */
+    void hits(Group group, Leader leader, Allocation instance) {
+        requireNonNull(membersLeft.get(group)).remove(member(leader, instance));
+    }
+
+    private static Member member(Leader leader, Allocation instance) {
+        return leader.allocation().equals(instance.id()) ? Member.LEADER : Member.FOLLOWER;
     }
 
     /** Whether the disturbance hits single groups, and not this one. */
@@ -67,7 +101,7 @@ public final class Victims {
     }
 
     /**
-     * Picks the client that runs most of the groups that were not hit yet, and most of their instances. Among equals it takes one with the
+     * Picks the client that runs most of the groups that were not hit yet, the leaders of their stores, and most of their instances. Among equals it takes one with the
      * fewest single instances of groups that it does not aim at, whose outage would hide what it wants to see; among those, one at random.
      */
     NodeSpec pickClient(Predicate<Group> which) {
@@ -76,6 +110,14 @@ public final class Victims {
         Map<String, List<Allocation>> byClient = running.stream()
                 .filter(allocation -> groups.stream().anyMatch(group -> group.has(allocation)))
                 .collect(Collectors.groupingBy(Allocation::nodeName, TreeMap::new, Collectors.toList()));
+        Map<Group, Leader> leaders = new LinkedHashMap<>();
+        groups.forEach(group -> setup.clients().leaderIn(group)
+                .filter(leader -> running.stream().anyMatch(one -> group.has(one) && one.id().equals(leader.allocation())))
+                .ifPresent(leader -> leaders.put(group, leader)));
+        List<Allocation> next = new ArrayList<>();
+        leaders.forEach((group, leader) -> running.stream()
+                .filter(one -> group.has(one) && isNext(group, leader, one))
+                .forEach(next::add));
         List<String> clients = new ArrayList<>(byClient.keySet());
         Collections.shuffle(clients, random);
         if (clients.size() > 1) {
@@ -86,6 +128,7 @@ public final class Victims {
                 .max(Comparator.comparingLong((List<Allocation> own) -> groups.stream()
                                 .filter(group -> own.stream().anyMatch(group::has))
                                 .count())
+                        .thenComparingLong(own -> own.stream().filter(next::contains).count())
                         .thenComparingInt(List::size)
                         .thenComparingLong(own -> -bystanders(own.get(0).nodeName(), running)))
                 .orElseThrow(() -> new InconclusiveException("no client runs an instance that could be disturbed"));
@@ -95,6 +138,7 @@ public final class Victims {
                 .filter(group -> running.stream()
                         .anyMatch(one -> group.has(one) && one.nodeName().equals(client)))
                 .forEach(this::hits);
+        leaders.forEach((group, leader) -> there.stream().filter(group::has).forEach(one -> hits(group, leader, one)));
         return disturbs(cluster.topology().node(client));
     }
 
@@ -131,7 +175,7 @@ public final class Victims {
     /** What the disturbance aims at and has not hit yet, in words, for each group that has such a thing. */
     public Map<Group, List<String>> left() {
         Map<Group, List<String>> left = new LinkedHashMap<>();
-        missed().forEach(group -> left.put(group, List.of(group.toString())));
+        missed().forEach(group -> left.put(group, List.of(hit.contains(group) ? "another member of " + group : group.toString())));
         tasksLeft.forEach((group, tasks) -> {
             if (!tasks.isEmpty()) {
                 left.putIfAbsent(

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.round;
 
+import io.nonet.jobs.internal.relay.Relay;
+
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
 public record Requests(ServiceProbe probe, List<Answered> all, long from, long to) {
     /** The error of a request that could not be sent. */
     public static final String NO_INSTANCE = "no instance";
+
+    /** The error of one whose instance was not there, or went away. */
+    public static final String CLOSED = Relay.CLOSED;
 
     /** A service that needs this long for an answer is slow: a stop may cut its requests off. */
     public static final Duration SLOW = Duration.ofMillis(500);
@@ -88,6 +93,11 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         return request.error()
                 .filter(error -> error.equals(NO_INSTANCE) || error.matches("(404|503) of .*"))
                 .isPresent();
+    }
+
+    /** Whether a request that failed had found an instance that took its connection. */
+    public static boolean hasReachedAnInstance(Answered request) {
+        return !foundNoInstance(request) && !request.error().equals(Optional.of(CLOSED));
     }
 
     public static boolean hasTimedOut(Answered request) {

@@ -111,6 +111,11 @@ public record RoundRecord(
         return instancesOf(probe::reaches);
     }
 
+    /** The number of instances that can answer a probe at one time. */
+    public int answering(Traffic some) {
+        return some.writes().filter(Writes::hasOneWriter).isPresent() ? 1 : instances(some.probe());
+    }
+
     private int instancesOf(Predicate<Group> which) {
         return groups().stream()
                 .map(GroupRecord::group)

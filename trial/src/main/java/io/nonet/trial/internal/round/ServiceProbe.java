@@ -72,8 +72,17 @@ public record ServiceProbe(
 
     /** Numbered records for the same instances, at the service's own port. */
     public ServiceProbe writing(String protocol) {
-        Call writes = new Call(Protocol.WRITES, false, protocol, "", Hidden.of(""), Hidden.of(Map.of()), "", "");
-        return new ServiceProbe(registrations, writes, false, isDirect, Optional.empty());
+        return speaking(Protocol.WRITES, protocol, false);
+    }
+
+    /** The same for a replica, which takes no writes. */
+    public ServiceProbe loggingIn(String protocol) {
+        return speaking(Protocol.LOGINS, protocol, false);
+    }
+
+    private ServiceProbe speaking(Protocol kind, String protocol, boolean chosen) {
+        Call own = new Call(kind, false, protocol, "", Hidden.of(""), Hidden.of(Map.of()), "", "");
+        return new ServiceProbe(registrations, own, chosen, isDirect, Optional.empty());
     }
 
     public enum Protocol {
@@ -82,7 +91,9 @@ public record ServiceProbe(
         GRPC,
         TCP,
         /** Numbered records, in the language of a database or broker. No check asks that. */
-        WRITES
+        WRITES,
+        /** Logins to a replica, in the same language. */
+        LOGINS
     }
 
     /**
@@ -189,6 +200,7 @@ public record ServiceProbe(
                 case GRPC -> "the gRPC health check" + how;
                 case TCP -> "only TCP connections" + how;
                 case WRITES -> method + " writes";
+                case LOGINS -> method + " logins";
             };
         }
     }

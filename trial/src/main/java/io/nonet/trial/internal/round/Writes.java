@@ -6,18 +6,22 @@ import java.util.Optional;
 /**
  * What became of the numbered records that Nonet wrote to a service.
  *
- * @param task that runs the server
+ * @param task that runs the server; empty if that is not known
  * @param acknowledged in this round and the earlier ones, without those that were found lost before
+ * @param notEverywhere those that some instances have, and others lack
  * @param notRead why they could not be read back; empty if they were
  * @param looksLikeACache whether the server is set up to drop its data
+ * @param hasOneWriter whether only one of its several instances takes writes at a time
  */
 public record Writes(
         String task,
         int acknowledged,
         int lost,
+        int notEverywhere,
         Optional<String> notRead,
         Optional<Weakness> weakness,
-        boolean looksLikeACache) {
+        boolean looksLikeACache,
+        boolean hasOneWriter) {
 
     /**
      * A setting with which a server loses acknowledged writes in a crash, although its disk is kept.
@@ -33,6 +37,6 @@ public record Writes(
 
     /** Whether they show that the server has its data; empty if they show nothing. */
     public Optional<Boolean> areAllThere() {
-        return notRead.isPresent() || acknowledged == 0 ? Optional.empty() : Optional.of(lost == 0);
+        return notRead.isPresent() || acknowledged == 0 ? Optional.empty() : Optional.of(lost + notEverywhere == 0);
     }
 }

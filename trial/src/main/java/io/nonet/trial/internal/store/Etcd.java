@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.client.consul.Session;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -45,6 +47,11 @@ final class Etcd implements Protocol {
     @Override
     public String name() {
         return "etcd";
+    }
+
+    @Override
+    public boolean isOverHttp() {
+        return true;
     }
 
     /** The same program can be a proxy, which may lead to anybody's cluster. */
@@ -220,6 +227,12 @@ final class Etcd implements Protocol {
                 }
             } while (page.path("more").asBoolean());
             return numbers;
+        }
+
+        @Override
+        public boolean leads() throws IOException {
+            JsonNode status = call("/v3/maintenance/status", JSON.createObjectNode()).require();
+            return status.has("leader") && status.path("leader").equals(status.at("/header/member_id"));
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.trial.internal.round.Requests;
+
 import java.io.IOException;
 import java.io.Serial;
 
@@ -13,6 +15,9 @@ final class Failure extends IOException {
         UNAVAILABLE,
         LOGIN_REFUSED,
         NO_DATABASE,
+        READ_ONLY,
+        /** The server only passes messages on. */
+        KEEPS_NOTHING,
         /** The server is up, and does not do what was asked. */
         REJECTED
     }
@@ -35,7 +40,7 @@ final class Failure extends IOException {
     }
 
     static Failure closed() {
-        return unavailable("connection refused or closed");
+        return unavailable(Requests.CLOSED);
     }
 
     static Failure startingOrStopping() {
@@ -51,7 +56,11 @@ final class Failure extends IOException {
     }
 
     static Failure readOnly() {
-        return rejected("the server is read-only");
+        return new Failure(Kind.READ_ONLY, "the server is read-only");
+    }
+
+    static Failure keepsNothing() {
+        return new Failure(Kind.KEEPS_NOTHING, "the server keeps no messages");
     }
 
     static Failure notAllowed() {

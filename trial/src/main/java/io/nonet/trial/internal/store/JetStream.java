@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import io.nonet.client.consul.Session;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -182,6 +184,12 @@ final class JetStream implements Protocol {
 
         private String subject(String name) {
             return stream + "." + name;
+        }
+
+        @Override
+        public boolean leads() throws IOException {
+            JsonNode leader = nats.request(API + "INFO." + stream, "").at("/cluster/leader");
+            return leader.isTextual() && leader.asText().equals(nats.serverName());
         }
 
         @Override

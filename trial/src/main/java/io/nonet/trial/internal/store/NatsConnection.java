@@ -33,6 +33,7 @@ final class NatsConnection {
     private final InputStream in;
     private final String inbox = "_INBOX." + UUID.randomUUID() + ".";
     private long requests;
+    private String serverName = "";
 
     private NatsConnection(Socket socket) throws IOException {
         this.socket = socket;
@@ -60,8 +61,9 @@ final class NatsConnection {
             throw Failure.closed();
         }
         if (!server.path("jetstream").asBoolean()) {
-            throw Failure.rejected("the server runs without JetStream, so it keeps no messages");
+            throw Failure.keepsNothing();
         }
+        serverName = server.path("server_name").asText();
         if (server.path("tls_required").asBoolean()) {
             throw Failure.rejected("the server requires TLS");
         }
@@ -80,6 +82,10 @@ final class NatsConnection {
             throw Failure.closed();
         }
         send("SUB " + inbox + "* 1\r\n");
+    }
+
+    String serverName() {
+        return serverName;
     }
 
     private boolean isSilent() throws IOException {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The language of one kind of server. {@link Ledger} lists them all.
+ * The language of one kind of server. {@link Database} lists them all.
  *
  * <p>Calls throw what their client throws, and {@link #explain} puts that into Nonet's words. They need no time limits and need not
  * close what they open, since {@link Wire} does both.
@@ -16,6 +16,11 @@ interface Protocol {
     String name();
 
     boolean isServedBy(RunningTask task);
+
+    /** Whether a port that answers a check in HTTP may also take the records. */
+    default boolean isOverHttp() {
+        return false;
+    }
 
     /** The logins to try, the likeliest first; at least one. */
     List<Login> logins(RunningTask task);
@@ -41,6 +46,11 @@ interface Protocol {
 
         /** All records, which stay where they are; none if the table or queue is missing. */
         Set<Long> read() throws Exception;
+
+        /** See {@link Store.Session#leads}. */
+        default boolean leads() throws Exception {
+            return false;
+        }
 
         default Optional<Weakness> weakness() throws Exception {
             return Optional.empty();

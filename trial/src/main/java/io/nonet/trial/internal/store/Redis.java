@@ -33,7 +33,11 @@ final class Redis implements Protocol {
 
     @Override
     public boolean isServedBy(RunningTask task) {
-        return task.runs("redis-server", "valkey-server", "keydb-server");
+        // Sentinel is the same program, which says so in its title.
+        return task.programs().stream()
+                .anyMatch(program -> program.isAnyOf("redis-server", "valkey-server", "keydb-server")
+                        && program.arguments().stream()
+                                .noneMatch(word -> word.equals("--sentinel") || word.contains("[sentinel]")));
     }
 
     @Override

@@ -192,6 +192,11 @@ public final class RunningTask {
         return arguments;
     }
 
+    /** The port that Nomad has told it to listen on for a label. */
+    public Optional<String> port(String label) {
+        return variable("NOMAD_PORT_" + label).or(() -> variable("NOMAD_PORT_" + label.replace('-', '_')));
+    }
+
     /** The value of a variable, unless it is empty. */
     Optional<String> variable(String variable) {
         return Optional.ofNullable(variables.get(variable)).filter(value -> !value.isEmpty());

@@ -82,7 +82,7 @@ public final class Clients implements AutoCloseable {
     private final Map<ServiceProbe, Sender> senders = new LinkedHashMap<>();
     private final Map<ServiceProbe, Supplier<Sender>> starts = new HashMap<>();
     private final Map<ServiceProbe, KeptClients> kept = new HashMap<>();
-    private final Map<ServiceProbe, WriteClient> writers = new LinkedHashMap<>();
+    private final Map<ServiceProbe, StoreService> withRecords = new LinkedHashMap<>();
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
@@ -172,7 +172,7 @@ public final class Clients implements AutoCloseable {
         return requireNonNull(pace.get());
     }
 
-    /** Writes numbered records to those of the services that are databases or brokers, in place of mere connections. */
+    /** Writes numbered records to those of the services that are databases or brokers, in place of what their checks ask. */
     public void startWrites(Duration timeout) {
         List<ServiceProbe> sent = probes();
         List<ServiceProbe> connections =
@@ -183,19 +183,33 @@ public final class Clients implements AutoCloseable {
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> new Story(cluster.timeline())
                 .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
-        stores.found.forEach((asked, client) -> {
-            ServiceProbe probe = asked.writing(client.ledger.protocol());
-
-            writers.put(probe, client);
-            connectors.put(probe, client);
-            senders.put(
-                    probe,
-                    Sender.of(ServiceTraffic.of(
-                            probe.service(),
-                            Collections.nCopies(WRITERS, client),
-                            PAUSE.multipliedBy(SLOWER),
-                            cluster.timeline())));
+        stores.found.forEach((asked, store) -> {
+            // The check of a member also fails in an election, which its callers expect.
+            if (!asked.isChosen() && jobs.instances(asked.service()) > 1) {
+                stop(asked);
+            }
+            start(store, WRITERS);
+            store.writer
+                    .filter(client -> !client.hasOneWriter())
+                    .ifPresent(client -> connectors.put(store.probe, client));
         });
+    }
+
+    private void start(StoreService store, int clients) {
+        Timeline timeline = cluster.timeline();
+        withRecords.put(store.probe, store);
+        senders.put(
+                store.probe,
+                Sender.of(ServiceTraffic.of(
+                        store.probe.service(),
+                        Collections.nCopies(clients, store.client(timeline::nanos)),
+                        PAUSE.multipliedBy(SLOWER),
+                        timeline)));
+    }
+
+    /** The member of a group that takes the writes of its peers now; empty if there is none, or Nonet cannot tell. */
+    public Optional<Leader> leaderIn(Group group) {
+        return group.count() > 1 ? stores.leaderIn(group) : Optional.empty();
     }
 
     /** Keeps a connection open to each instance of the services that allow it. */
@@ -239,32 +253,17 @@ public final class Clients implements AutoCloseable {
                             Optional.ofNullable(kept.get(probe))
                                     .map(own -> own.since(begin))
                                     .orElse(List.of()),
-                            Optional.ofNullable(writers.get(probe))
-                                    .map(client -> readBack(probe, client, !failing.containsKey(probe))),
+                            Optional.ofNullable(withRecords.get(probe))
+                                    .map(store -> store.readBack(cluster.timeline(), !failing.containsKey(probe))),
                             Optional.ofNullable(stores.refused.get(probe)),
                             senders.get(probe) instanceof PacedSender);
                 })
                 .toList();
     }
 
-    /** @param hopeful whether the service answers, so that a failed read is worth another */
-    private Writes readBack(ServiceProbe probe, WriteClient client, boolean hopeful) {
-        int instances = jobs.groups().stream()
-                .filter(probe::reaches)
-                .mapToInt(Group::count)
-                .sum();
-        Deque<Writes> reads = new ArrayDeque<>();
-        new Waits(cluster.timeline())
-                .until("the writes to service " + probe.service() + " are read back", TO_CARRY, () -> {
-                    reads.push(client.readBack(instances));
-                    return reads.element().notRead().filter(any -> hopeful);
-                });
-        return reads.element();
-    }
-
     /** Call it when the jobs were started anew, and so owe nobody their records. */
     public void forgetWrites() {
-        writers.values().forEach(client -> client.ledger.forget());
+        withRecords.values().forEach(store -> store.ledger.forget());
     }
 
     /** How long a sound service in the cluster takes for a little work, if it answers. The clients send less while that is long. */

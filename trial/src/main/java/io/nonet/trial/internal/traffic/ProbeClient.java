@@ -93,7 +93,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         return switch (call.protocol()) {
             case HTTP -> call.method().toLowerCase(Locale.ROOT);
             case GRPC -> "grpc-health";
-            case TCP, WRITES -> "connect";
+            case TCP, WRITES, LOGINS -> "connect";
         };
     }
 

@@ -1,47 +1,62 @@
 package io.nonet.trial.internal.traffic;
 
+import io.nonet.client.nomad.Allocation;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
-import io.nonet.jobs.internal.discovery.Instance;
-import io.nonet.jobs.internal.model.TaskBlock;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
 import io.nonet.jobs.internal.relay.Dialer;
-import io.nonet.trial.internal.jobs.TrialJobs;
-import io.nonet.trial.internal.jobs.Waits;
+import java.time.Duration;
+import java.util.function.Function;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.store.Ledger;
-import io.nonet.trial.internal.store.RunningTask;
+import java.util.HashMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.Collection;
+import io.nonet.trial.internal.store.Ledger;
 import java.util.LinkedHashMap;
-import java.util.List;
+import io.nonet.cluster.MachineException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import io.nonet.trial.internal.store.RunningTask;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.trial.internal.round.ServiceProbe;
+import java.util.Set;
 import java.util.stream.Stream;
+import java.util.function.Supplier;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import static java.util.Objects.requireNonNull;
 
-/** Finds the databases and brokers among the services, and logs in to them. Only an allocation of the trial's own jobs can be one. */
+import io.nonet.trial.internal.store.Store;
+import io.nonet.trial.internal.store.Database;
+import io.nonet.jobs.internal.discovery.Instance;
+import java.util.List;
+
+/**
+ * Finds the databases and brokers among the services, and logs in to them. It writes only where a server of the trial's own jobs owns the
+ * port, or to a proxy that has shown a record of such a server.
+ */
 final class Stores implements AutoCloseable {
     /** A server may take connections long before it takes logins. */
     private static final Duration TO_LOG_IN = Duration.ofSeconds(60);
+
+    private static final Duration TO_REPLICATE = Duration.ofSeconds(15);
 
     private final Cluster cluster;
     private final TrialJobs jobs;
     private final Targets targets;
     private final Function<ServiceProbe, Dialer> dialers;
-    private final Map<Target, Forwarder> ways = new ConcurrentHashMap<>();
+    private final Map<List<?>, Forwarder> ways = new ConcurrentHashMap<>();
     /** The task behind each probe that was answered in a protocol. */
-    private final Map<ServiceProbe, String> servers = new ConcurrentHashMap<>();
+    private final Map<ServiceProbe, String> servers = new HashMap<>();
+    /** The protocol of each service that takes no writes, and may be a replica. */
+    private final Map<ServiceProbe, String> readOnly = new LinkedHashMap<>();
     /** By the ids of allocations. */
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
 
-    /** The clients of the services that take records. */
-    final Map<ServiceProbe, WriteClient> found = new LinkedHashMap<>();
-    /** Why the other servers that Nonet knows take none. */
+    /** The services that have records, by the probes that have led to them. Replicas come last. */
+    final Map<ServiceProbe, StoreService> found = new LinkedHashMap<>();
+    /** Why the other servers that Nonet knows have none. */
     final Map<ServiceProbe, String> refused = new LinkedHashMap<>();
 
     Stores(Cluster cluster, TrialJobs jobs, Targets targets, Function<ServiceProbe, Dialer> dialers) {
@@ -51,86 +66,233 @@ final class Stores implements AutoCloseable {
         this.dialers = dialers;
     }
 
-    /** Looks behind the ports of these probes, unless they are known to speak HTTP. */
+    /** Looks behind the own port of each service that these probes ask. */
     void find(Collection<ServiceProbe> probes, Duration timeout) {
-        Map<ServiceProbe, String> silent = new LinkedHashMap<>();
+        Map<String, ServiceProbe> byService = new LinkedHashMap<>();
         probes.stream()
-                .filter(probe -> !probe.isRequest() || !probe.call().port().isEmpty())
-                .filter(probe -> groups(probe)
-                        .noneMatch(group -> jobs.of(group).substitutes.standIns()))
-                .forEach(probe -> silent.put(probe, "no instance is listed"));
-        if (silent.isEmpty()) {
-            return;
-        }
-        new Waits(cluster.timeline()).until("Nonet knows which services are databases or brokers", TO_LOG_IN, () -> {
-            for (ServiceProbe probe : List.copyOf(silent.keySet())) {
-                tryToLogIn(probe, timeout).ifPresentOrElse(why -> silent.put(probe, why), () -> silent.remove(probe));
-            }
-
-            return silent.entrySet().stream()
-                    .findFirst()
-                    .map(one -> "service " + one.getKey().service() + ": " + one.getValue());
-        });
-        silent.forEach((probe, why) -> refused.put(
-                probe,
-                "its group runs a server that Nonet knows, but its port does not answer like one (" + why + ")"));
+                .filter(probe -> groups(probe).noneMatch(group -> jobs.of(group).substitutes.standIns()))
+                .forEach(probe -> byService.putIfAbsent(probe.service(), probe));
+        settle("Nonet knows which services are databases or brokers", TO_LOG_IN, byService.values(), probe -> tryToLogIn(probe, timeout))
+                .forEach((probe, why) -> refused.put(
+                        probe, "its group runs a server that Nonet knows, but its port does not answer like one (" + why + ")"));
+        settle("the replicas have a first record", TO_REPLICATE, readOnly.keySet(), this::findPrimary)
+                .keySet()
+                .forEach(probe -> refused.put(
+                        probe, "it speaks " + readOnly.get(probe) + ", but is read-only, and copies no server of these jobs"));
     }
 
-    /** Whether a server in this task may be behind the port of a probe. */
-    private boolean mayServe(Group group, String task, ServiceProbe probe) {
-        List<String> publishers = group.block().tasks().stream()
-                .filter(own -> own.publishedPorts()
-                        .contains(probe.registrations().get(0).port()))
-                .map(TaskBlock::name)
-                .toList();
-        // The other ports of a server, such as that of its metrics, will never answer.
-        boolean isElsewhere = servers.entrySet().stream()
-                .anyMatch(known -> known.getKey().reaches(group)
-                        && known.getValue().equals(task)
-                        && !known.getKey().equals(probe));
-        return !isElsewhere && (publishers.isEmpty() || publishers.contains(task));
+    /** Makes attempts until each probe is settled. Returns the last reason of each that is not. */
+    private Map<ServiceProbe, String> settle(
+            String what, Duration limit, Collection<ServiceProbe> probes, Function<ServiceProbe, Optional<String>> attempt) {
+        Map<ServiceProbe, String> open = new LinkedHashMap<>();
+        probes.forEach(probe -> open.put(probe, "Nonet could not look at it"));
+        if (!open.isEmpty()) {
+            new Waits(cluster.timeline()).until(what, limit, () -> {
+                for (ServiceProbe probe : List.copyOf(open.keySet())) {
+                    attempt.apply(probe).ifPresentOrElse(why -> open.put(probe, why), () -> open.remove(probe));
+                }
+                return open.entrySet().stream()
+                        .findFirst()
+                        .map(one -> "service " + one.getKey().service() + ": " + one.getValue());
+            });
+        }
+        return open;
     }
 
     private Stream<Group> groups(ServiceProbe probe) {
         return jobs.groups().stream().filter(probe::reaches);
     }
 
+    private Listeners listeners(ServiceProbe probe, Group group) {
+        ServiceBlock service = ServiceProbe.asked(group, List.of(probe)).get(0);
+        return new Listeners(cluster, jobs.of(group).running, group, service);
+    }
+
     /** Returns why it cannot be told yet what a service is. */
     private Optional<String> tryToLogIn(ServiceProbe probe, Duration timeout) {
-        Supplier<List<Target>> own = targets.listed(probe, () -> instances(probe), "");
-        List<Target> listed = own.get();
-        if (listed.isEmpty()) {
-            return Optional.of("no instance is listed");
-        }
-        Function<Target, InetSocketAddress> way = target -> ways.computeIfAbsent(
-                        target, any -> new Forwarder(dialers.apply(probe), () -> Optional.of(target)))
-                .address();
+        Map<Listeners, List<RunningTask>> tasks = new LinkedHashMap<>();
         try {
-            Ledger.open(() -> tasks(probe), way.apply(listed.get(0)), jobs.instances(probe.service()), timeout)
-                    .ifPresent(ledger ->
-                            take(probe, new WriteClient(ledger, way, own, cluster.timeline()::nanos), listed));
-        } catch (Ledger.Refused e) {
-            servers.put(probe, e.task());
-            refused.put(probe, "it speaks " + e.protocol() + ", but " + e.getMessage());
+            groups(probe).map(group -> listeners(probe, group)).forEach(own -> tasks.put(own, own.candidates()));
+        } catch (MachineException e) {
+            return Optional.of("cannot read its tasks on their client");
+        }
+        if (tasks.entrySet().stream().allMatch(own -> serversOf(probe, own.getKey(), own.getValue()).isEmpty())) {
+            return Optional.empty();
+        }
+        int served = 0;
+        for (Map.Entry<Listeners, List<RunningTask>> own : tasks.entrySet()) {
+            List<RunningTask> owners = own.getKey().owners(own.getValue());
+            if (owners.isEmpty()) {
+                return Optional.of("no program listens on it");
+            }
+            served += serversOf(probe, own.getKey(), owners).size() == owners.size() ? 1 : 0;
+        }
+        Listeners first = tasks.keySet().iterator().next();
+        try {
+            if (served == tasks.size()) {
+                open(probe, tasks, timeout);
+            } else if (tasks.size() == 1) {
+                openPastProxy(probe, first, serversOf(probe, first, requireNonNull(tasks.get(first))).get(0), timeout);
+            } else if (served > 0) {
+                refused.put(probe, "in some of its groups another program than the server has its port");
+            }
+            return Optional.empty();
         } catch (IOException e) {
             return Optional.ofNullable(e.getMessage());
+        }
+    }
+
+    /** Those of the tasks whose servers a probe may reach. The other ports of a server, such as that of its metrics, never answer. */
+    private List<RunningTask> serversOf(ServiceProbe probe, Listeners listeners, List<RunningTask> tasks) {
+        return tasks.stream()
+                .filter(task -> Database.isIn(task, probe.isRequest() && probe.call().port().isEmpty()))
+                .filter(task -> servers.entrySet().stream()
+                        .noneMatch(known -> !known.getKey().equals(probe)
+                                && known.getKey().reaches(listeners.group())
+                                && known.getValue().equals(task.name())))
+                .toList();
+    }
+
+    /** Opens the database at the first instance that takes writes. */
+    private void open(ServiceProbe probe, Map<Listeners, List<RunningTask>> tasks, Duration timeout) throws IOException {
+        List<Allocation> running = jobs.running();
+        List<Instance> listed = instances(probe);
+        if (listed.isEmpty()) {
+            throw new IOException("no instance is listed");
+        }
+        for (Instance instance : listed) {
+            Listeners own = tasks.keySet().stream()
+                    .filter(one -> running.stream()
+                            .anyMatch(allocation -> allocation.id().equals(instance.allocation())
+                                    && one.group().has(allocation)))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("an instance that is listed does not run"));
+            String task = own.owners(requireNonNull(tasks.get(own))).get(0).name();
+            Target target = new Target(instance.node(), instance.address(), instance.port());
+            try {
+                Optional<Database> database = Database.open(
+                                () -> own.owners(own.candidates()),
+                                way(probe).apply(target),
+                                jobs.instances(probe.service()),
+                                timeout);
+                readOnly.remove(probe);
+                if (database.isPresent()) {
+take(probe, database.get());
+} else {
+servers.put(probe, task);
+}
+                return;
+            } catch (Database.Refused e) {
+                servers.put(probe, task);
+                if (!e.isReadOnly()) {
+                    readOnly.remove(probe);
+                    refused.put(probe, "it speaks " + e.protocol() + ", but " + e.getMessage());
+                    return;
+                }
+                readOnly.put(probe, e.protocol());
+            }
+        }
+    }
+
+    /** A proxy may lead to anybody's database. So the first record goes to a port of the server itself, and the proxy must show it. */
+    private void openPastProxy(ServiceProbe probe, Listeners listeners, RunningTask server, Duration timeout) {
+        for (Map.Entry<Integer, Target> port : listeners.ownPorts(server).entrySet()) {
+            try {
+                Optional<Database> database = Database.open(
+                        () -> listeners.candidates().stream()
+                                .filter(task -> task.name().equals(server.name()))
+                                .map(task -> task.behind(Set.of(port.getKey())))
+                                .toList(),
+                        way(probe.direct()).apply(port.getValue()),
+                        jobs.instances(probe.service()),
+                        timeout);
+                if (database.isPresent() && isAtAll(database.get(), probe)) {
+                    take(probe, database.get());
+                    return;
+                }
+            } catch (IOException e) {
+                // Then the service is not that server's, and is asked as before.
+            }
+        }
+    }
+
+    private boolean isAtAll(Store store, ServiceProbe probe) throws IOException {
+        List<Target> listed = listed(probe).get();
+        for (Target target : listed) {
+            if (!store.isAt(way(probe).apply(target))) {
+                return false;
+            }
+        }
+        return !listed.isEmpty();
+    }
+
+    private void take(ServiceProbe probe, Database database) throws IOException {
+        Ledger ledger = new Ledger(database);
+        WriteClient client = new WriteClient(ledger, way(probe), listed(probe), cluster.timeline()::nanos);
+        client.findWriters(jobs.instances(probe.service()));
+        servers.put(probe, database.task());
+        found.put(
+                probe,
+                new StoreService(
+                        probe.writing(database.protocol()),
+                        database.task(),
+                        ledger,
+                        Optional.of(client),
+                        way(probe),
+                        listed(probe)));
+    }
+
+    /** Returns why a service that takes no writes is not known to copy one that does. */
+    private Optional<String> findPrimary(ServiceProbe probe) {
+        for (StoreService primary : List.copyOf(found.values())) {
+            Store store = primary.ledger.store();
+            try {
+                if (store.protocol().equals(readOnly.get(probe)) && isAtAll(store, probe)) {
+                    found.put(
+                            probe,
+                            new StoreService(
+                                    probe.loggingIn(store.protocol()),
+                                    requireNonNull(servers.get(probe)),
+                                    primary.ledger,
+                                    Optional.empty(),
+                                    way(probe),
+                                    listed(probe)));
+                    return Optional.empty();
+                }
+            } catch (IOException e) {
+                // It has other logins than that server, or is still starting.
+            }
+        }
+        return Optional.of("it has no record of another service");
+    }
+
+    /** The allocation of a group that takes the writes of its peers, with its server's task. */
+    Optional<Leader> leaderIn(Group group) {
+        for (StoreService store : found.values()) {
+            if (store.probe.reaches(group)) {
+                Optional<Leader> leader = store.writer.flatMap(WriteClient::leader).flatMap(target -> instances(store.probe).stream()
+                        .filter(one -> one.address().equals(target.address()) && one.port() == target.port())
+                        .findFirst()
+                        .map(one -> new Leader(one.allocation(), store.task())));
+                if (leader.isPresent()) {
+                    return leader;
+                }
+            }
         }
         return Optional.empty();
     }
 
-    /** Clients ask each instance in turn, so a replica that takes no writes would fail them. */
-    private void take(ServiceProbe probe, WriteClient client, List<Target> listed) {
-        servers.put(probe, client.ledger.task());
-        listed.stream()
-                .skip(1)
-                .flatMap(target -> client.write(target).stream())
-                .findFirst()
-                .ifPresentOrElse(
-                        why -> refused.put(
-                                probe,
-                                "it speaks " + client.ledger.protocol() + ", but not every instance takes writes ("
-                                        + why + ")"),
-                        () -> found.put(probe, client));
+    /** The port on this computer that leads to an instance. */
+    private Function<Target, InetSocketAddress> way(ServiceProbe probe) {
+        return target -> ways.computeIfAbsent(
+                        List.of(target, probe.isDirect()),
+                        any -> new Forwarder(dialers.apply(probe), () -> Optional.of(target)))
+                .address();
+    }
+
+    /** At the service's own port. */
+    Supplier<List<Target>> listed(ServiceProbe probe) {
+        return targets.listed(probe, () -> instances(probe), "");
     }
 
     /** Without those of another job whose service has the same name. */
@@ -146,18 +308,6 @@ final class Stores implements AutoCloseable {
         }
         return listed.stream()
                 .filter(one -> isOwn.getOrDefault(one.allocation(), false))
-                .toList();
-    }
-
-    /** Those of the first instance that is listed. */
-    private List<RunningTask> tasks(ServiceProbe probe) {
-        Optional<String> id = instances(probe).stream().findFirst().map(Instance::allocation);
-        return jobs.running().stream()
-                .filter(allocation -> id.equals(Optional.of(allocation.id())))
-                .flatMap(allocation -> groups(probe)
-                        .filter(group -> group.has(allocation))
-                        .flatMap(group -> RunningTask.of(cluster, group.block(), allocation).stream()
-                                .filter(task -> mayServe(group, task.name(), probe))))
                 .toList();
     }
 

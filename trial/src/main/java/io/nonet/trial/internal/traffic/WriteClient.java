@@ -1,23 +1,28 @@
 package io.nonet.trial.internal.traffic;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.nonet.scenarios.workload.Answered;
-import io.nonet.scenarios.workload.ServiceTraffic;
-import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.Writes;
-import io.nonet.trial.internal.store.Ledger;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.function.Function;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
+import io.nonet.trial.internal.store.Ledger;
 import java.util.function.LongSupplier;
+import java.util.Optional;
+import io.nonet.trial.internal.round.Requests;
+import java.util.Set;
 import java.util.function.Supplier;
+import static java.util.Objects.requireNonNullElse;
 
-/** Writes the records of a {@link Ledger} to one instance after the other, each on a new connection. Safe for use by several threads. */
+import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.trial.internal.store.Store;
+import java.util.List;
+
+/**
+ * Writes the records of a {@link Ledger}, each on a new connection. Where all instances take writes, it asks one after the other. Else it
+ * stays with the one that does, and looks for another when that fails. Safe for use by several threads.
+ */
 final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector {
     final Ledger ledger;
 
@@ -25,8 +30,11 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
     private final Supplier<List<Target>> listed;
     private final Supplier<Optional<Target>> nextTarget;
     private final LongSupplier nanos;
+    private final Set<Target> replicas = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Target> lastWriter = Optional.empty();
+    private volatile boolean hasOneWriter;
 
-    /** @param way the port on this computer that leads to an instance */
+    /** @param way the address on this computer that leads to an instance */
     WriteClient(
             Ledger ledger, Function<Target, InetSocketAddress> way, Supplier<List<Target>> listed, LongSupplier nanos) {
         this.ledger = ledger;
@@ -36,6 +44,44 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
         this.nanos = nanos;
     }
 
+    /**
+     * Finds out which of the listed instances take writes. Call it before the first request.
+     *
+     * @param instances how many the service has, listed or not
+     * @throws IOException if one neither does, nor says that it is a replica
+     */
+    void findWriters(int instances) throws IOException {
+        List<Target> targets = listed.get();
+        for (Target target : targets) {
+            try {
+                write(target);
+            } catch (IOException e) {
+                if (!Store.isReadOnly(e)) {
+                    throw e;
+                }
+            }
+        }
+        hasOneWriter = instances > 1 && targets.size() - replicas.size() == 1;
+    }
+
+    /** Whether only one of several instances takes writes at a time, or is listed. */
+    boolean hasOneWriter() {
+        return hasOneWriter;
+    }
+
+    /** The instance that takes the writes, or to which the others pass them on; empty if there is none, or nobody can tell. */
+    Optional<Target> leader() {
+        return hasOneWriter ? lastWriter : listed.get().stream().filter(this::leads).findFirst();
+    }
+
+    private boolean leads(Target target) {
+        try (Store.Session session = logIn(target)) {
+            return session.leads();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     @Override
     public String operation() {
         return "write";
@@ -43,39 +89,66 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
 
     @Override
     public Answered request(long start) {
-        return nextTarget
-                .get()
-                .map(target -> {
-                    Optional<String> error = write(target);
-                    return new Answered(
-                            target.toString(), start, Duration.ofNanos(nanos.getAsLong() - start), "", error);
-                })
-                .orElseGet(() -> Requests.withoutInstance(start));
+        Optional<Answered> failure = Optional.empty();
+        for (Target target : candidates()) {
+            try {
+                write(target);
+                return answered(target, start, Optional.empty());
+            } catch (IOException e) {
+                if (failure.isEmpty()) {
+                    failure = Optional.of(answered(target, start, Optional.of(reason(e))));
+                }
+            }
+        }
+        return failure.orElseGet(() -> Requests.withoutInstance(start));
     }
 
-    /** Returns why the record was not acknowledged. */
-    Optional<String> write(Target target) {
-        try (KeptClients.Connection connection = connect(target)) {
-            connection.ask();
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(reason(e));
+    /** Those to try for one record, the likeliest first. */
+    private List<Target> candidates() {
+        if (!hasOneWriter && replicas.isEmpty()) {
+            return nextTarget.get().stream().toList();
         }
+        Optional<Target> last = lastWriter;
+        return listed.get().stream()
+                .sorted(Comparator.comparing((Target target) -> !last.equals(Optional.of(target)))
+                        .thenComparing(Set.copyOf(replicas)::contains))
+                .toList();
+    }
+
+    private Answered answered(Target target, long start, Optional<String> error) {
+        return new Answered(target.toString(), start, Duration.ofNanos(nanos.getAsLong() - start), "", error);
+    }
+
+    private void write(Target target) throws IOException {
+        try (Store.Session session = logIn(target)) {
+            ledger.write(session);
+            replicas.remove(target);
+            lastWriter = Optional.of(target);
+        } catch (IOException e) {
+            if (Store.isReadOnly(e)) {
+                replicas.add(target);
+            }
+            throw e;
+        }
+    }
+
+    private Store.Session logIn(Target target) throws IOException {
+        return ledger.store().logIn(way.apply(target));
     }
 
     @Override
     public KeptClients.Connection connect(Target target) throws IOException {
-        Ledger.Writer writer = ledger.connect(way.apply(target));
+        Store.Session session = logIn(target);
         return new KeptClients.Connection() {
             @Override
             public boolean ask() throws IOException {
-                writer.write();
+                ledger.write(session);
                 return true;
             }
 
             @Override
             public void close() {
-                writer.close();
+                session.close();
             }
         };
     }
@@ -83,32 +156,5 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
     @Override
     public String reason(IOException e) {
         return requireNonNullElse(e.getMessage(), "failed");
-    }
-
-    /** Reads the records back, if the service lists all its instances: any of them may have one. */
-    Writes readBack(int instances) {
-        List<Target> targets = listed.get();
-        if (targets.size() < instances) {
-            return notRead(targets.size() + " of " + Phrases.count(instances, "instance") + " were healthy");
-        }
-        try {
-            return writes(ledger.readBack(targets.stream().map(way).toList()), Optional.empty());
-        } catch (IOException e) {
-            return notRead(reason(e));
-        }
-    }
-
-    private Writes notRead(String why) {
-        return writes(new Ledger.Count(0, 0), Optional.of(why));
-    }
-
-    private Writes writes(Ledger.Count count, Optional<String> notRead) {
-        return new Writes(
-                ledger.task(),
-                count.acknowledged(),
-                count.lost(),
-                notRead,
-                ledger.weakness(),
-                ledger.looksLikeACache());
     }
 }

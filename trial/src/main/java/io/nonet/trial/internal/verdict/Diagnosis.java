@@ -117,6 +117,8 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 : JobAdvice.of(symptoms(), seen.group(), probes());
         // More instances would be on the same host.
         boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
+        // Its peers do not answer in place of a writer that is no longer listed.
+        boolean hasOneWriter = traffic().stream().anyMatch(some -> round.answering(some) < round.instances(some.probe()));
         Optional<Advice> longerDelay = cutOff().stream()
                 .max(Comparator.comparing(SlowAnswers::answer))
                 .map(slow -> slow.longerDelay(seen.group()));
@@ -125,8 +127,8 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                         all.stream()
                                 .filter(change -> longerDelay.isEmpty()
                                         || !change.stanza().equals("shutdown_delay"))
-                                .filter(change ->
-                                        !isPinned || !Set.of("count", "spread").contains(change.stanza())))
+                                                                .filter(change -> !hasOneWriter || !change.stanza().equals("shutdown_delay"))
+                                .filter(change -> !isPinned || !Set.of("count", "spread").contains(change.stanza())))
                 .toList();
     }
 

@@ -113,7 +113,7 @@ final class GroupData {
 
     /** What may outrank its files. Nothing outranks a lost record. */
     private Evidence evidence(boolean checkPassed) {
-        if (writes().anyMatch(one -> one.lost() > 0)) {
+        if (writes().anyMatch(one -> one.lost() + one.notEverywhere() > 0)) {
             return Evidence.NONE;
         }
         if (checkPassed) {
@@ -130,7 +130,7 @@ final class GroupData {
     /** @param checkPassed whether the user's check passed afterwards */
     List<Finding> findings(boolean checkPassed) {
         List<Finding> findings = new ArrayList<>();
-        written.forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some.probe(), writes))));
+        written.forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some, writes))));
         findings.addAll(files.findings(group, evidence(checkPassed)));
         if (mayHaveState() && isKept().isEmpty() && files.data().isEmpty() && !unnamedVolumes().isEmpty()) {
             findings.add(FindingType.UNMOUNTED_VOLUME.finding("An image of " + group + " declares a volume at "
@@ -140,7 +140,8 @@ final class GroupData {
         return findings;
     }
 
-    private static Finding judge(ServiceProbe probe, Writes writes) {
+    private static Finding judge(Traffic some, Writes writes) {
+        ServiceProbe probe = some.probe();
         String subject = "Service " + probe.service() + " (" + probe.call().method() + "): ";
         if (writes.notRead().isPresent()) {
             return FindingType.NOT_SHOWN.finding(subject + "Nonet could not read its writes back: "
@@ -148,8 +149,15 @@ final class GroupData {
         }
         String counts = subject + Phrases.count(writes.acknowledged(), "write") + " acknowledged, "
                 + (writes.acknowledged() - writes.lost()) + " there";
+        if (writes.lost() == 0 && writes.notEverywhere() > 0) {
+            return FindingType.RECORDS_SPLIT.finding(counts + ", but " + writes.notEverywhere()
+                    + " only in some of its instances. A caller that asks another does not find them.");
+        }
         if (writes.lost() == 0) {
-            return FindingType.WRITES.finding(counts + ".");
+            boolean wasAway = probe.call().protocol() == ServiceProbe.Protocol.WRITES
+                    && !some.requests().failed().isEmpty();
+            return FindingType.WRITES.finding(counts + "."
+                    + (wasAway ? " Nobody could write for " + Phrases.seconds(some.requests().silence()) + "." : ""));
         }
         String ifCache = writes.looksLikeACache()
                 ? " It is set up like a cache; if it is one, say so with --cache " + probe.service() + "."
@@ -160,6 +168,11 @@ final class GroupData {
     /** Adds what would have kept the data. */
     void explain(Causes causes) {
         boolean wasStopped = round.impact().stopsInstances();
+        // A volume keeps no two instances alike, and a replica gets its records from its primary.
+        if (written.stream().anyMatch(some -> some.probe().call().protocol() == ServiceProbe.Protocol.LOGINS)
+                || writes().anyMatch(one -> one.notEverywhere() > 0)) {
+            return;
+        }
         if (evidence(false) == Evidence.NONE) {
             DataAdvice.of(group, files, wasStopped).addTo(causes);
         }

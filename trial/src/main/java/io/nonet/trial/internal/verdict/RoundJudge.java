@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.trial.internal.round.Writes;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.Origin;
@@ -98,8 +100,11 @@ public final class RoundJudge {
         if (maxOutage.isEmpty() && traffic.stream().anyMatch(some -> sharesALostSingle(groupsOf(some)))) {
             return "all (single instance)";
         }
+        if (impact.stopsInstances() && traffic.stream().anyMatch(this::isReplicated)) {
+            return "some (election)";
+        }
         boolean asksASingle = traffic.stream()
-                .anyMatch(some -> round.instances(some.probe()) == 1
+                .anyMatch(some -> round.answering(some) == 1
                         || !acceptedOutages(groupsOf(some)).isEmpty());
         return impact.mayFail(asksASingle, round.limits());
     }
@@ -405,13 +410,21 @@ public final class RoundJudge {
         return new Ruling(Verdict.INCONCLUSIVE, reason);
     }
 
+    /** A server may take connections while it serves nobody, and lose all that it has. */
+    private void noteNoWrites(ServiceProbe probe, String why) {
+        String text = "Service " + probe.service() + " got no writes: " + why + ".";
+        findings.add(FindingType.NO_WRITES.finding(text));
+        if (!probe.isRequest() && round.check().isEmpty()) {
+            findings.add(FindingType.NOT_SHOWN.finding(text + " TCP connections do not show that such a server works."
+                    + " Test it with --check, or say with --no-writes that they are enough."));
+        }
+    }
+
     private void judgeRequests(Traffic some) {
         ServiceProbe probe = some.probe();
         List<Group> groups = groupsOf(some);
         List<Finding> found = new ArrayList<>();
-        some.noWrites()
-                .ifPresent(why -> findings.add(
-                        FindingType.NO_WRITES.finding("Service " + probe.service() + " got no writes: " + why + ".")));
+        some.noWrites().ifPresent(why -> noteNoWrites(probe, why));
         KeptConnections.note(some).ifPresent(findings::add);
         some.stillFailing()
                 .ifPresent(words -> found.add(FindingType.NOT_BACK.finding("Requests do not succeed again. " + words)));
@@ -425,17 +438,18 @@ public final class RoundJudge {
         found.addAll(some.requests()
                 .judge(
                         impact.kind(),
-                        round.instances(probe),
+                        round.answering(some),
                         limits,
                         request -> accepted.stream().anyMatch(down -> explains(down, request))
-                                || (limits.retries() && retry.hides(request))));
+                                || (limits.retries() && retry.hides(request))
+|| metAnElection(some, request)));
         if (limits.retries() || found.stream().anyMatch(FindingType.FAILED_REQUESTS::matches)) {
             retry.note(limits).ifPresent(findings::add);
         }
         // After a crash only the requests to what has crashed may fail. For a single instance that time is part of its
         // outage.
         round.unready(some)
-                .filter(time -> found.isEmpty() && round.instances(probe) > 1)
+                .filter(time -> found.isEmpty() && round.answering(some) > 1)
                 .filter(time -> time.compareTo(limits.acceptableOutage()) > 0)
                 .ifPresent(time -> found.add(FindingType.FAILED_REQUESTS.finding(
                         probe + ": a new instance failed its requests for " + Phrases.seconds(time), time)));
@@ -450,6 +464,21 @@ public final class RoundJudge {
                     .forEach(seen -> slow.tooFew(seen.group(), StopSignal.of(round, seen))
                             .ifPresent(findings::add)));
         }
+    }
+
+    /**
+     * Whether a write failed at a member that was there, in a store whose members all have each record. It needs a leader, which a
+     * stop may change, and its callers repeat such a write. How long nobody could write still counts.
+     */
+    private boolean metAnElection(Traffic some, Answered request) {
+        return isReplicated(some) && impact.stopsInstances() && Requests.hasReachedAnInstance(request);
+    }
+
+    private boolean isReplicated(Traffic some) {
+        return some.probe().call().protocol() == ServiceProbe.Protocol.WRITES
+                && !some.probe().isChosen()
+                && round.answering(some) > 1
+                && some.writes().flatMap(Writes::areAllThere).orElse(false);
     }
 
     /** A single instance that a bad release has replaced excuses only its own outage, and that of the groups that need it. */

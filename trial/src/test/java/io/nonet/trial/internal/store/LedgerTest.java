@@ -34,8 +34,8 @@ class LedgerTest {
         servers.at(ONE).clear();
         write(ledger, ONE, 2);
 
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(5, 3));
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(2, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(5, 3));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(2, 0));
     }
 
     @Test
@@ -47,25 +47,40 @@ class LedgerTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageNotContaining("hunter2")
                 .hasNoCause();
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(0, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(0, 0));
     }
 
     @Test
     void aWriteDuringAReadWaitsForTheNextRead() throws IOException {
         Ledger ledger = open();
+        write(ledger, ONE, 1);
         servers.afterRead = () -> write(ledger, ONE, 1);
 
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(0, 0));
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(1, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(1, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(2, 0));
     }
 
     @Test
-    void aRecordIsThereIfAnyInstanceHasIt() throws IOException {
+    void recordsThatOnlySomeInstancesHaveAreCountedUntilTheOthersCatchUp() throws IOException {
         Ledger ledger = open();
         write(ledger, ONE, 1);
         write(ledger, OTHER, 2);
+        Ledger.Reading reading = ledger.reading();
 
-        assertThat(ledger.readBack(List.of(ONE, OTHER))).isEqualTo(new Ledger.Count(3, 0));
+        assertThat(reading.read(List.of(ONE, OTHER))).isEqualTo(new Ledger.Count(3, 0, 3));
+        servers.at(OTHER).addAll(servers.at(ONE));
+        servers.at(ONE).addAll(servers.at(OTHER));
+        write(ledger, ONE, 5);
+        assertThat(reading.read(List.of(ONE, OTHER))).as("later writes do not count").isEqualTo(count(3, 0));
+    }
+
+    @Test
+    void anotherServerIsNotTheStoreAndGetsNoWrite() throws IOException {
+        Store store = open().store();
+
+        assertThat(store.isAt(ONE)).isTrue();
+        assertThat(store.isAt(OTHER)).isFalse();
+        assertThat(servers.at(OTHER)).isEmpty();
     }
 
     @Test
@@ -74,10 +89,10 @@ class LedgerTest {
         write(ledger, ONE, 2);
         servers.onLogin = Failure.startingOrStopping();
 
-        assertThatThrownBy(() -> ledger.readBack(List.of(ONE))).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> ledger.readBack(List.of())).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> readBack(ledger, List.of(ONE))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> readBack(ledger, List.of())).isInstanceOf(IOException.class);
         servers.onLogin = null;
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(2, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(2, 0));
     }
 
     @Test
@@ -86,7 +101,7 @@ class LedgerTest {
         write(ledger, ONE, 2);
         servers.onLogin = Failure.noDatabase();
 
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(2, 2));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(2, 2));
     }
 
     @Test
@@ -96,7 +111,7 @@ class LedgerTest {
         servers.at(ONE).clear();
         ledger.forget();
 
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(0, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(0, 0));
     }
 
     @Test
@@ -111,22 +126,22 @@ class LedgerTest {
     void aRefusalNamesTheUserUnlessThatGivesThePasswordAway() {
         task = task("shop", "wrong");
         assertThatThrownBy(this::open)
-                .isInstanceOf(Ledger.Refused.class)
+                .isInstanceOf(Database.Refused.class)
                 .hasMessageContaining("shop")
                 .hasMessageNotContaining("wrong")
                 .hasNoCause();
 
         task = task("shop", "shop");
-        assertThatThrownBy(this::open).isInstanceOf(Ledger.Refused.class).hasMessageNotContaining("shop");
+        assertThatThrownBy(this::open).isInstanceOf(Database.Refused.class).hasMessageNotContaining("shop");
     }
 
     @Test
     void aReadOnlyServerRefusesButOneThatStartsDoesNot() {
         servers.onWrite = Failure.readOnly();
-        assertThatThrownBy(this::open).isInstanceOf(Ledger.Refused.class);
+        assertThatThrownBy(this::open).isInstanceOf(Database.Refused.class);
 
         servers.onLogin = Failure.startingOrStopping();
-        assertThatThrownBy(this::open).isInstanceOf(IOException.class).isNotInstanceOf(Ledger.Refused.class);
+        assertThatThrownBy(this::open).isInstanceOf(IOException.class).isNotInstanceOf(Database.Refused.class);
     }
 
     @Test
@@ -138,7 +153,7 @@ class LedgerTest {
         write(ledger, ONE, 1);
         servers.logins.set(0);
 
-        assertThat(ledger.readBack(List.of(ONE))).isEqualTo(new Ledger.Count(1, 0));
+        assertThat(readBack(ledger, List.of(ONE))).isEqualTo(count(1, 0));
         assertThat(servers.logins).hasValue(1);
     }
 
@@ -149,10 +164,21 @@ class LedgerTest {
         looks.set(0);
 
         for (int i = 0; i < 5; i++) {
-            assertThatThrownBy(() -> ledger.connect(ONE)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> ledger.store().logIn(ONE)).isInstanceOf(IOException.class);
         }
 
         assertThat(looks).hasValue(1);
+    }
+
+    private static Ledger.Count count(int acknowledged, int lost) {
+        return new Ledger.Count(acknowledged, lost, 0);
+    }
+
+    private static Ledger.Count readBack(Ledger ledger, List<InetSocketAddress> addresses) throws IOException {
+        Ledger.Reading reading = ledger.reading();
+        Ledger.Count count = reading.read(addresses);
+        reading.writeOff();
+        return count;
     }
 
     private static RunningTask task(String user, String password) {
@@ -168,13 +194,13 @@ class LedgerTest {
             looks.incrementAndGet();
             return List.of(task);
         };
-        return Ledger.open(List.of(servers), Duration.ofHours(1), tasks, ONE, 2, Duration.ofMinutes(1));
+        return Database.open(List.of(servers), Duration.ofHours(1), tasks, ONE, 2, Duration.ofMinutes(1)).map(Ledger::new);
     }
 
     private static int write(Ledger ledger, InetSocketAddress address, int records) throws IOException {
-        try (Ledger.Writer writer = ledger.connect(address)) {
+        try (Store.Session session = ledger.store().logIn(address)) {
             for (int i = 0; i < records; i++) {
-                writer.write();
+                ledger.write(session);
             }
         }
         return records;

@@ -140,7 +140,7 @@ class ProtocolTest {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             InetSocketAddress address = (InetSocketAddress) silent.getLocalSocketAddress();
 
-            assertThatThrownBy(() -> Ledger.open(() -> List.of(task), address, 1, Duration.ofMillis(500)))
+            assertThatThrownBy(() -> Database.open(() -> List.of(task), address, 1, Duration.ofMillis(500)))
                     .isInstanceOf(Failure.class)
                     .hasMessage("timeout")
                     .hasNoCause();

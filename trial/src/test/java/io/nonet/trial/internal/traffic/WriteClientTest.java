@@ -1,0 +1,63 @@
+package io.nonet.trial.internal.traffic;
+
+import io.nonet.scenarios.workload.Answered;
+import java.util.ArrayList;
+import java.io.IOException;
+import io.nonet.trial.internal.store.Ledger;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.nonet.trial.internal.store.TestingStore;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+
+class WriteClientTest {
+    private static final Target FIRST = new Target("a", "127.0.0.1", 1);
+    private static final Target SECOND = new Target("b", "127.0.0.1", 2);
+    private static final Target THIRD = new Target("c", "127.0.0.1", 3);
+
+    private final TestingStore store = new TestingStore();
+    private final List<Target> listed = new ArrayList<>(List.of(FIRST, SECOND, THIRD));
+    private final WriteClient client = new WriteClient(new Ledger(store), Target::socketAddress, () -> listed, () -> 0);
+
+    @Test
+    void asksEachInstanceInTurnIfAllTakeWritesAndHidesNoFailure() throws IOException {
+        client.findWriters(3);
+        store.takeDown(SECOND.port());
+
+        assertThat(client.hasOneWriter()).isFalse();
+        assertThat(Stream.generate(() -> client.request(0)).limit(3))
+                .extracting(Answered::target, Answered::isFailure)
+                .containsExactly(
+                        tuple(FIRST.toString(), false), tuple(SECOND.toString(), true), tuple(THIRD.toString(), false));
+    }
+
+    @Test
+    void followsAChangeOfTheOnlyWriter() throws IOException {
+        store.onlyWriter(SECOND.port());
+        client.findWriters(3);
+        store.takeDown(FIRST.port());
+
+        assertThat(client.hasOneWriter()).isTrue();
+        assertThat(client.request(0).error()).as("a replica is down").isEmpty();
+        assertThat(client.leader()).contains(SECOND);
+
+        store.takeDown(SECOND.port());
+        assertThat(client.request(0).isFailure()).as("nobody is promoted").isTrue();
+
+        store.onlyWriter(THIRD.port());
+        assertThat(client.request(0).error()).isEmpty();
+        assertThat(client.leader()).contains(THIRD);
+    }
+
+    @Test
+    void aServiceMayListOnlyItsLeader() throws IOException {
+        listed.retainAll(List.of(THIRD));
+
+        client.findWriters(3);
+
+        assertThat(client.hasOneWriter()).isTrue();
+        assertThat(client.leader()).contains(THIRD);
+    }
+}
