@@ -106,7 +106,7 @@ public final class TryCommand extends CliCommand {
                 .add("Mending the files", "--fix --write")
                 .add(
                         "What Nonet asks, and what counts",
-                        "--request --request-timeout --retry --service --check --through --cache --no-writes")
+                        "--request --records --request-timeout --retry --service --check --through --cache --no-writes")
                 .add(
                         "What the job needs",
                         "--key --key-file --nomad-variable --nomad-variable-file --volume --volume-on --meta --payload --allow-privileged")

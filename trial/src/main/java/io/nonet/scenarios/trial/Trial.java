@@ -1,5 +1,7 @@
 package io.nonet.scenarios.trial;
 
+import io.nonet.trial.internal.round.RecordRequests;
+
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -113,6 +115,18 @@ public final class Trial {
 
     public Trial request(ServiceRequest request) {
         builder.request(requireNonNull(request, "request"));
+        return this;
+    }
+
+    /**
+     * Writes numbered records to an HTTP service by its own API, and reads them back from each instance after each disturbance.
+     *
+     * @param requests one that writes record {@code {n}} and one that reads it, such as
+     *     {@code files PUT /files/{n} hello -> GET /files/{n}}; {@code docs/data.md} has the other forms
+     * @throws JobFileException if the text has another form
+     */
+    public Trial records(String requests) {
+        builder.records(RecordRequests.parse(requests, ServiceRequest::parse));
         return this;
     }
 

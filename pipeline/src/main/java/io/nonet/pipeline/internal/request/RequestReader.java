@@ -1,5 +1,8 @@
 package io.nonet.pipeline.internal.request;
 
+import io.nonet.trial.internal.round.RecordRequests;
+
+import static io.nonet.pipeline.internal.request.TrialKeys.RECORDS;
 import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
 import static io.nonet.pipeline.internal.request.TrialKeys.AGAINST;
 import static io.nonet.pipeline.internal.request.TrialKeys.CACHE;
@@ -56,6 +59,7 @@ public record RequestReader(Host host, Frontend frontend) {
         settings.choice(THROUGH, Balancer.class).ifPresent(request::through);
         settings.text(CHECK).ifPresent(command -> request.check(check(command)));
         blaming(REQUEST, () -> settings.texts(REQUEST).forEach(text -> request.request(request(text))));
+        blaming(RECORDS, () -> settings.texts(RECORDS).forEach(text -> request.records(RecordRequests.parse(text, this::request))));
         blaming(CACHE, () -> settings.texts(CACHE).forEach(request::cache));
         blaming(REQUEST_TIMEOUT, () -> settings.time(REQUEST_TIMEOUT).ifPresent(request::requestTimeout));
         blaming(MAX_OUTAGE, () -> settings.time(MAX_OUTAGE).ifPresent(request::maxOutage));
@@ -104,7 +108,7 @@ public record RequestReader(Host host, Frontend frontend) {
         } catch (JobFileException e) {
             throw new WrongSettingException(AGAINST, Story.reason(e));
         }
-        for (Key key : List.of(CHECK, REQUEST, THROUGH)) {
+        for (Key key : List.of(CHECK, REQUEST, RECORDS, THROUGH)) {
             if (selection.all().isEmpty() && settings.has(key)) {
                 throw key.wrong("expected with a disturbance, since --against none only starts the jobs");
             }

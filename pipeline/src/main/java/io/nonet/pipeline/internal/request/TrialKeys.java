@@ -1,5 +1,7 @@
 package io.nonet.pipeline.internal.request;
 
+import io.nonet.trial.internal.round.RecordRequests;
+
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
@@ -37,6 +39,13 @@ public final class TrialKeys {
                             + " check. Without SERVICE it is for --service, or the first service. @FILE as BODY reads a file."
                             + " Repeatable.")
             .shownAs(text -> ServiceRequest.parse(text).toString());
+
+    public static final Key RECORDS = Key.repeated(
+                    "records",
+                    "REQUESTS",
+                    "'[SERVICE] METHOD /PATH [BODY] -> METHOD /PATH [BODY]': a request that writes record {n}, and one that"
+                            + " reads it. Nonet counts the records that are lost. Once for each service.")
+            .shownAs(text -> RecordRequests.parse(text, ServiceRequest::parse).toString());
 
     public static final Key REQUEST_TIMEOUT = Key.text(
             "request-timeout",
@@ -84,14 +93,14 @@ public final class TrialKeys {
             "seed", "N", "The seed for everything random, a whole number. Default: a random one, which is printed.");
 
     /** They do nothing unless a job is disturbed. */
-    public static final List<Key> NEED_DISTURBANCE = List.of(CHECK, REQUEST, THROUGH, FROM);
+    public static final List<Key> NEED_DISTURBANCE = List.of(CHECK, REQUEST, RECORDS, THROUGH, FROM);
 
     /** Those of a job, without the keys that choose its topology. */
     public static final List<Key> OF_JOB = Stream.of(
                     List.of(
                             AGAINST,
                             FROM,
-                            REQUEST,
+                            REQUEST, RECORDS,
                             REQUEST_TIMEOUT,
                             SERVICE,
                             CHECK,

@@ -75,6 +75,11 @@ public record ServiceProbe(
         return speaking(Protocol.WRITES, protocol, false);
     }
 
+    /** The same by the user's own requests. */
+    public ServiceProbe writingOverHttp() {
+        return speaking(Protocol.WRITES, "HTTP", true);
+    }
+
     /** The same for a replica, which takes no writes. */
     public ServiceProbe loggingIn(String protocol) {
         return speaking(Protocol.LOGINS, protocol, false);
@@ -178,7 +183,7 @@ public record ServiceProbe(
         }
 
         /** The user's request in place of this call. A check of another port says nothing about the service's own. */
-        Call replacedBy(ServiceRequest request) {
+        public Call replacedBy(ServiceRequest request) {
             Call like = protocol != Protocol.GRPC && port.isEmpty() ? this : CONNECTION;
             return new Call(
                     Protocol.HTTP,
@@ -216,12 +221,7 @@ public record ServiceProbe(
         only.ifPresent(name -> require("--service", name, ofChecks));
         List<ServiceProbe> chosen = new ArrayList<>();
         for (ServiceRequest request : requests) {
-            ServiceProbe replaced = request.service()
-                    .or(() -> only)
-                    .map(name -> require("--request", name, ofChecks))
-                    .or(() -> ofChecks.stream().min(Comparator.comparing(probe -> !probe.speaksHttp())))
-                    .orElseThrow(() -> new JobFileException("--request: cannot send " + request
-                            + ", since no job has a service with a fixed name and a port"));
+            ServiceProbe replaced = meantBy("--request", request, only, ofChecks);
             chosen.add(new ServiceProbe(replaced.registrations, replaced.call.replacedBy(request), true));
         }
         Set<String> asked = chosen.stream().map(ServiceProbe::service).collect(Collectors.toSet());
@@ -231,6 +231,22 @@ public record ServiceProbe(
                         .orElseGet(() -> !new Members(groups).isAddress(probe.registrations.get(0))))
                 .forEach(chosen::add);
         return chosen.stream().distinct().toList();
+    }
+
+    /**
+     * The one of these probes for whose service a request of the user is.
+     *
+     * @param only see {@link #choose}
+     * @throws JobFileException if there is none
+     */
+    public static ServiceProbe meantBy(
+            String option, ServiceRequest request, Optional<String> only, List<ServiceProbe> known) {
+        return request.service()
+                .or(() -> only)
+                .map(name -> require(option, name, known))
+                .or(() -> known.stream().min(Comparator.comparing(probe -> !probe.speaksHttp())))
+                .orElseThrow(() -> new JobFileException(option + ": cannot send " + request
+                        + ", since no job has a service with a fixed name and a port"));
     }
 
     /** For each service that can be asked what its best check does. */

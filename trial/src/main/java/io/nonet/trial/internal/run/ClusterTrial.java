@@ -9,7 +9,6 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
@@ -86,9 +85,7 @@ final class ClusterTrial {
             cluster.timeline().keepSecret(request.secrets().get());
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline()
-                    .keepSecret(SecretValues.toHide(request.requests().stream()
-                            .map(ServiceRequest::body)
-                            .toList()));
+                    .keepSecret(SecretValues.toHide(request.bodies()));
             ParsedJobs parsed = parser.apply(cluster);
             List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
                     .filter(job -> !isLeftOut(job))
@@ -99,6 +96,7 @@ final class ClusterTrial {
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
             List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), request.service(), request.requests());
 
+            var unusedUntilTheJobsRun = request.recordsByProbe(probes, jobs.groups());
             request.through().ifPresent(balancer -> Edge.requireTags(balancer, probes));
             Selection own = request.selection().only(place::takes);
             TrialPlan plan = specs(old).equals(specs(read))

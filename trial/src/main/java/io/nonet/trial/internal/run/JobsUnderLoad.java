@@ -120,6 +120,8 @@ final class JobsUnderLoad {
             if (request.writes()) {
                 clients.startWrites(timeout);
             }
+            request.recordsByProbe(probes, jobs.groups())
+                    .forEach((probe, records) -> clients.startRecords(probe, records, limits.requestTimeout()));
             clients.keepConnections();
             disturb.accept(new Rounds(request, setup, place, log, mishaps));
         } finally {

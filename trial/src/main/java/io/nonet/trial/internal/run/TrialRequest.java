@@ -1,5 +1,11 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.trial.internal.round.Group;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.nonet.trial.internal.round.RecordRequests;
+import io.nonet.trial.internal.round.ServiceProbe;
+
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
@@ -36,6 +42,7 @@ public record TrialRequest(
         Set<String> foundInFolder,
         Selection selection,
         List<ServiceRequest> requests,
+        List<RecordRequests> records,
         Optional<String> service,
         Optional<JobCheck> check,
         Optional<Balancer> through,
@@ -51,6 +58,7 @@ public record TrialRequest(
         oldFiles = List.copyOf(oldFiles);
         foundInFolder = Set.copyOf(foundInFolder);
         requests = List.copyOf(requests);
+        records = List.copyOf(records);
     }
 
     /** The same for other texts of its files, and some of its disturbances. */
@@ -61,7 +69,7 @@ public record TrialRequest(
                 releases ? oldFiles : List.of(),
                 foundInFolder,
                 releases ? some.withRelease() : some,
-                requests,
+                requests, records,
                 service,
                 check,
                 through,
@@ -92,6 +100,35 @@ public record TrialRequest(
         return hidden;
     }
 
+    /** Those of all the user's requests. They may be secret. */
+    List<String> bodies() {
+        return Stream.concat(requests.stream(), records.stream().flatMap(both -> Stream.of(both.write(), both.read())))
+                .map(ServiceRequest::body)
+                .toList();
+    }
+
+    /**
+     * The probe of the service that gets each kind of records.
+     *
+     * @param sent those that are chosen for these groups
+     * @throws JobFileException if the groups have no such service, or two are for one
+     */
+    Map<ServiceProbe, RecordRequests> recordsByProbe(List<ServiceProbe> sent, List<Group> groups) {
+        List<ServiceProbe> ofChecks = ServiceProbe.ofChecks(groups);
+        Map<ServiceProbe, RecordRequests> byProbe = new LinkedHashMap<>();
+        for (RecordRequests both : records) {
+            ServiceProbe meant = ServiceProbe.meantBy("--records", both.write(), service, ofChecks);
+            ServiceProbe probe = sent.stream()
+                    .filter(one -> one.service().equals(meant.service()))
+                    .findFirst()
+                    .orElse(meant);
+            if (byProbe.put(probe, both) != null) {
+                throw new JobFileException("--records: expected once for each service, found twice for " + probe.service());
+            }
+        }
+        return byProbe;
+    }
+
     /** Throws a {@link JobFileException} if a cache is neither a path nor a service of these jobs. */
     public void requireCachesIn(List<AdaptedJob> jobs) {
         List<String> services = jobs.stream()
@@ -113,7 +150,8 @@ public record TrialRequest(
                 : Stream.of(
                                 check.map(any -> "--check"),
                                 requests.stream().findAny().map(any -> "--request"),
-                                through.map(any -> "--through"))
+                                records.stream().findAny().map(any -> "--records"),
+through.map(any -> "--through"))
                         .flatMap(Optional::stream)
                         .toList();
     }
@@ -125,6 +163,7 @@ public record TrialRequest(
 
         private final List<JobFile> files;
         private final List<ServiceRequest> requests = new ArrayList<>();
+        private final List<RecordRequests> records = new ArrayList<>();
         private final Set<String> caches = new HashSet<>();
         private List<JobFile> oldFiles = List.of();
         private Set<String> foundInFolder = Set.of();
@@ -226,6 +265,11 @@ public record TrialRequest(
             return this;
         }
 
+        public Builder records(RecordRequests value) {
+            records.add(value);
+            return this;
+        }
+
         public Builder cache(String serviceOrPath) {
             if (serviceOrPath.isBlank()) {
                 throw new JobFileException("--cache: expected the name of a service, or a path in a task, found none");
@@ -240,7 +284,7 @@ public record TrialRequest(
                     oldFiles,
                     foundInFolder,
                     oldFiles.isEmpty() ? selection : selection.withRelease(),
-                    requests,
+                    requests, records,
                     service,
                     check,
                     through,

@@ -1,5 +1,9 @@
 package io.nonet.trial.internal.traffic;
 
+import java.io.IOException;
+import io.nonet.trial.internal.store.Ledger;
+import io.nonet.trial.internal.round.RecordRequests;
+
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -193,6 +197,41 @@ public final class Clients implements AutoCloseable {
                     .filter(client -> !client.hasOneWriter())
                     .ifPresent(client -> connectors.put(store.probe, client));
         });
+    }
+
+    /**
+     * Writes numbered records to a service by the user's requests, beside what else it gets.
+     *
+     * @param asked a probe of that service
+     * @throws InconclusiveException if the first record cannot be written and read
+     */
+    public void startRecords(ServiceProbe asked, RecordRequests requests, Duration timeout) {
+        Supplier<List<Target>> listed = stores.listed(asked);
+        ServiceProbe.Call call = asked.call().replacedBy(requests.write());
+        HttpRecords records = new HttpRecords(
+                requests,
+                call,
+                new ProbeClient(call, dialer(asked), Optional::empty, timeout, cluster.timeline()::nanos));
+        new Waits(cluster.timeline())
+                .until("service " + asked.service() + " has a first record", TO_CARRY, () -> {
+                    try {
+                        records.open(listed.get().stream()
+                                .min(Comparator.comparing(Target::toString))
+                                .orElseThrow(() -> new IOException(Requests.NO_INSTANCE))
+                                .socketAddress());
+                        return Optional.empty();
+                    } catch (IOException e) {
+                        return Optional.ofNullable(e.getMessage());
+                    }
+                })
+                .ifPresent(why -> {
+                    throw new InconclusiveException(
+                            "Your records fail before any disturbance. Service " + asked.service() + ", " + requests + ": " + why + ".");
+                });
+        Ledger ledger = new Ledger(records);
+        WriteClient writer = new WriteClient(ledger, Target::socketAddress, listed, cluster.timeline()::nanos);
+        // Each record costs a read at each instance after each disturbance.
+        start(new StoreService(asked.writingOverHttp(), "", ledger, Optional.of(writer), Target::socketAddress, listed), 1);
     }
 
     private void start(StoreService store, int clients) {

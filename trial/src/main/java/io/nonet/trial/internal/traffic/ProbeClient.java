@@ -146,7 +146,12 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         return e instanceof BadAnswer ? requireNonNullElse(e.getMessage(), "") : Relay.reason(e);
     }
 
-    private final class HttpConnection implements KeptClients.Connection {
+    /** A connection for any calls. */
+    HttpConnection open(Target target) {
+        return new HttpConnection(target);
+    }
+
+    final class HttpConnection implements KeptClients.Connection {
         private final OkHttpClient client;
         private final HttpUrl root;
 
@@ -167,7 +172,12 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         String send(String afterwards) throws IOException {
             return call.protocol() == ServiceProbe.Protocol.GRPC
                     ? askHealth(client, root)
-                    : ProbeClient.this.ask(client, httpRequest(root, afterwards), MOST_REDIRECTS);
+                    : ProbeClient.this.ask(client, httpRequest(call, root, afterwards), MOST_REDIRECTS);
+        }
+
+        /** Sends another call than the client's own, and follows no redirect. */
+        Response send(Call other) throws IOException {
+            return client.newCall(httpRequest(other, root, "keep-alive")).execute();
         }
 
         @Override
@@ -182,7 +192,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         }
     }
 
-    private Request httpRequest(HttpUrl root, String afterwards) {
+    private static Request httpRequest(Call call, HttpUrl root, String afterwards) {
         Headers.Builder headers = new Headers.Builder();
         call.headers().get().forEach((name, values) -> values.forEach(value -> headers.addUnsafeNonAscii(name, value)));
         if (!call.body().get().isEmpty() && headers.get("Content-Type") == null) {

@@ -1,0 +1,197 @@
+package io.nonet.trial.internal.traffic;
+
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.HashSet;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.Optional;
+import io.nonet.trial.internal.round.RecordRequests;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.client.consul.Session;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.trial.internal.round.ServiceProbe.Call;
+import io.nonet.trial.internal.store.Store;
+import io.nonet.trial.internal.traffic.ProbeClient.BadAnswer;
+import okhttp3.Response;
+import okhttp3.HttpUrl;
+import java.util.regex.MatchResult;
+
+/** Any HTTP service as a store, by the user's requests. Its addresses are those on the cluster's network. */
+final class HttpRecords implements Store {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final long LONGEST_ANSWER = 16 << 20;
+    private static final int LONGEST_NAME = 1000;
+    private static final int NUMBERS = 1_000_000;
+
+    private final RecordRequests requests;
+    private final Call like;
+    private final ProbeClient client;
+    /** Ten digits that fit into 32 bits. No answer has them by chance, nor does the data of an earlier trial. */
+    private final long base = (1000L + ThreadLocalRandom.current().nextInt(1000)) * NUMBERS;
+    /** The request that reads each record. */
+    private final Map<Long, ServiceRequest> reads = new ConcurrentHashMap<>();
+    /** Whether an answer must have the record's number. Else its status tells. */
+    private volatile boolean needsNumber;
+
+    /** @param like has the headers of the service's check, and whether it uses TLS */
+    HttpRecords(RecordRequests requests, Call like, ProbeClient client) {
+        this.requests = requests;
+        this.like = like;
+        this.client = client;
+        this.needsNumber = requests.readsAll();
+    }
+
+    /** Writes the first record, unless that is done, and makes sure that a read tells it from one that nobody wrote. */
+    void open(InetSocketAddress address) throws IOException {
+        try (HttpSession session = logIn(address)) {
+            if (!reads.containsKey(FIRST)) {
+                session.write(FIRST);
+            }
+            String answer = session.answer(requireNonNull(reads.get(FIRST)))
+                    .filter(body -> !requests.readsAll() || has(body, FIRST))
+                    .orElseThrow(() -> new BadAnswer("the read does not find the record that was just written"));
+            needsNumber = has(answer, FIRST);
+            long unwritten = NUMBERS - 1;
+            ServiceRequest ofNothing = filled(requests.read(), unwritten, any -> text(unwritten));
+            if (!needsNumber && session.isAnswered(ofNothing)) {
+                throw new BadAnswer("the read also succeeds for a record that nobody wrote, and its answer lacks {n}");
+            }
+        }
+    }
+
+    @Override
+    public String protocol() {
+        return "HTTP";
+    }
+
+    @Override
+    public HttpSession logIn(InetSocketAddress address) {
+        return new HttpSession(client.open(new Target("", address.getHostString(), address.getPort())));
+    }
+
+    private String text(long number) {
+        return Long.toString(base + number);
+    }
+
+    private boolean has(String answer, long number) {
+        return answer.contains(text(number));
+    }
+
+    private ServiceRequest filled(ServiceRequest request, long number, Function<MatchResult, String> fromAnswer) {
+        UnaryOperator<String> fill = text -> RecordRequests.FROM_ANSWER
+                .matcher(text.replace(RecordRequests.NUMBER, text(number)))
+                .replaceAll(found -> Matcher.quoteReplacement(fromAnswer.apply(found)));
+        String path = fill.apply(request.path()).replaceFirst("^/+", "/").replaceAll("\\s", "%20");
+        return new ServiceRequest(request.service(), request.method(), path, fill.apply(request.body()));
+    }
+
+    /** What a placeholder stands for; empty if the answer lacks it. Of a location only path and query count, so no read leaves the instance. */
+    private static String part(MatchResult placeholder, Response response, String body) {
+        String field = placeholder.group(1);
+        if (field == null) {
+            HttpUrl url = Optional.ofNullable(response.header("Location"))
+                    .map(response.request().url()::resolve)
+                    .orElse(null);
+            return url == null ? "" : url.encodedPath() + (url.encodedQuery() == null ? "" : "?" + url.encodedQuery());
+        }
+        if (field.isEmpty()) {
+            return body.strip();
+        }
+        try {
+            return JSON.readTree(body).at(field.replace('.', '/')).asText();
+        } catch (JsonProcessingException e) {
+            return "";
+        }
+    }
+
+    final class HttpSession implements Session {
+        private final ProbeClient.HttpConnection connection;
+
+        HttpSession(ProbeClient.HttpConnection connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void write(long number) throws IOException {
+            try (Response response = connection.send(like.replacedBy(filled(requests.write(), number, any -> "")))) {
+                String body = response.peekBody(LONGEST_ANSWER).string();
+                if (response.code() >= 400) {
+                    throw new BadAnswer(Integer.toString(response.code()));
+                }
+                ServiceRequest read = requests.read();
+                for (MatchResult placeholder : RecordRequests.FROM_ANSWER.matcher(read.path() + read.body()).results().toList()) {
+                    String name = part(placeholder, response, body);
+                    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+                        throw new BadAnswer("the answer has no " + placeholder.group() + " that names the record");
+                    }
+                }
+                reads.put(number, filled(read, number, placeholder -> part(placeholder, response, body)));
+            } catch (IOException e) {
+                throw new BadAnswer(client.reason(e));
+            }
+        }
+
+        @Override
+        public Set<Long> read(Set<Long> wanted) throws IOException {
+            Set<Long> found = new HashSet<>();
+            Optional<String> all = requests.readsAll() ? answer(requests.read()) : Optional.empty();
+            for (long number : wanted) {
+                Optional<String> answer = requests.readsAll() ? all : answer(requireNonNull(reads.get(number)));
+                if (answer.isPresent() && (!needsNumber || has(answer.get(), number))) {
+                    found.add(number);
+                }
+            }
+            return found;
+        }
+
+        /** A name that is made up may well get another error than 404. */
+        private boolean isAnswered(ServiceRequest read) throws IOException {
+            try (Response response = send(read)) {
+                return response.isSuccessful();
+            }
+        }
+
+        /** Empty if the service says that it has no such record. */
+        private Optional<String> answer(ServiceRequest read) throws IOException {
+            try (Response response = send(read)) {
+                if (response.code() == 404 || response.code() == 410) {
+                    return Optional.empty();
+                }
+                if (!response.isSuccessful()) {
+                    throw new BadAnswer("the read got " + response.code());
+                }
+                String body = response.peekBody(LONGEST_ANSWER).string();
+                if (response.body().source().request(LONGEST_ANSWER + 1)) {
+                    throw new BadAnswer("the answer to the read has more than 16 MiB");
+                }
+                return Optional.of(body);
+            } catch (IOException e) {
+                throw new BadAnswer(client.reason(e));
+            }
+        }
+
+        private Response send(ServiceRequest read) throws IOException {
+            try {
+                return connection.send(like.replacedBy(read));
+            } catch (IOException e) {
+                // Some servers close a connection after each answer, without saying so.
+                connection.close();
+                return connection.send(like.replacedBy(read));
+            }
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
+    }
+}
