@@ -1,5 +1,7 @@
 package io.nonet.observe;
 
+import static java.util.Objects.requireNonNullElse;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -657,6 +659,7 @@ public sealed interface Observation {
          * @param notChecked what nobody checked
          * @param singles how each group with a single instance fared
          * @param conditions empty in runs of earlier releases
+         * @param claims those that the job makes, in the order of their constants
          */
         public record Details(
                 String job,
@@ -665,8 +668,11 @@ public sealed interface Observation {
                 List<String> notChecked,
                 List<Finding> findings,
                 List<Single> singles,
-                Optional<Conditions> conditions) {
+                Optional<Conditions> conditions,
+                List<Claim> claims) {
             public Details {
+                // Runs of earlier releases have none.
+                claims = List.copyOf(requireNonNullElse(claims, List.of()));
                 requireNonNull(conditions, "conditions");
                 requireNonNull(job, "job");
                 requireNonNull(file, "file");
@@ -684,6 +690,40 @@ public sealed interface Observation {
                     List<Finding> findings,
                     List<Single> singles) {
                 this(job, file, asked, notChecked, findings, singles, Optional.empty());
+            }
+
+            public Details(
+                    String job,
+                    String file,
+                    List<String> asked,
+                    List<String> notChecked,
+                    List<Finding> findings,
+                    List<Single> singles,
+                    Optional<Conditions> conditions) {
+                this(job, file, asked, notChecked, findings, singles, conditions, List.of());
+            }
+        }
+
+        /**
+         * Something that a job should do despite a disturbance, and whether it was seen to.
+         *
+         * @param id {@link #ANSWERS}, {@link #KEEPS_DATA} or {@link #DOES_WORK}
+         * @param state {@link #SHOWN}, {@link #FAILED} or {@link #NOT_SHOWN}
+         * @param evidence what shows that, or what is missing, in whole sentences
+         */
+        public record Claim(String id, String state, String evidence) {
+            public static final String ANSWERS = "answers";
+            public static final String KEEPS_DATA = "keeps-data";
+            public static final String DOES_WORK = "does-work";
+
+            public static final String SHOWN = "shown";
+            public static final String FAILED = "failed";
+            public static final String NOT_SHOWN = "not-shown";
+
+            public Claim {
+                requireNonNull(id, "id");
+                requireNonNull(state, "state");
+                requireNonNull(evidence, "evidence");
             }
         }
 

@@ -1,5 +1,7 @@
 package io.nonet.cli.trial;
 
+import io.nonet.reports.model.TrialClaims;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,6 +31,7 @@ final class TrialJson {
                 .put("result", OutcomeWords.result(outcome));
         json.put("reason", result.reason());
         Survival.asked(result.disturbances()).forEach(json.putArray("asked")::add);
+        addClaims(json, result.disturbances());
         OutcomeWords.notChecked(outcome).forEach(json.putArray("notChecked")::add);
         outcome.assumed().forEach(json.putArray("assumed")::add);
         json.put("standIns", result.substitutes().standIns());
@@ -102,6 +105,15 @@ final class TrialJson {
     private static void addCoverage(ObjectNode json, List<JobTried> tried) {
         Survival.asked(tried).forEach(json.putArray("asked")::add);
         Survival.notChecked(tried).forEach(json.putArray("notChecked")::add);
+        addClaims(json, tried);
+    }
+
+    private static void addClaims(ObjectNode json, List<JobTried> tried) {
+        ArrayNode claims = json.putArray("claims");
+        TrialClaims.of(tried).forEach(claim -> claims.addObject()
+                .put("id", claim.id())
+                .put("state", claim.state())
+                .put("evidence", claim.evidence()));
     }
 
     private static @Nullable Boolean survived(Verdict verdict) {

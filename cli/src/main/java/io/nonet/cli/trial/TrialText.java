@@ -1,5 +1,9 @@
 package io.nonet.cli.trial;
 
+import java.util.stream.Collectors;
+import io.nonet.reports.model.TrialClaims;
+
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation.JobTried;
@@ -29,9 +33,11 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     List<String> lines() {
         TrialResult result = outcome.result();
         List<JobTried> tried = result.disturbances();
+        List<Claim> claims = TrialClaims.of(tried);
         String sentence = "Result: " + OutcomeWords.result(outcome)
                 + (result.substitutes().standIns() ? ", with stand-ins" : "")
-                + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + ".";
+                + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + "."
+                + claims.stream().map(claim -> " " + TrialClaims.sentence(claim)).collect(Collectors.joining());
         // Scripts read by line.
         List<String> lines = new ArrayList<>(
                 Table.wrap(sentence, Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
@@ -43,6 +49,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
             lines.addAll(table(tried, Terminal.textWidth()));
             Survival.rule(tried).ifPresent(rule -> lines.addAll(Table.wrap(rule, Terminal.textWidth())));
         }
+        lines.addAll(Paragraphs.list("Evidence:", evidence(claims)));
         lines.addAll(Paragraphs.list("Notes:", notes(tried)));
         lines.addAll(Paragraphs.list("Assumed:", outcome.assumed()));
         lines.addAll(Paragraphs.list("Made up:", result.substitutes().madeUp()));
@@ -50,6 +57,15 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         lines.addAll(Paragraphs.list("Not checked:", OutcomeWords.notChecked(outcome)));
         lines.addAll(Paragraphs.list("Tried on:", isVerbose ? Survival.clusters(tried) : List.of()));
         return lines;
+    }
+
+    /** A failure has its own paragraph, and what was answered stands under "Asked". */
+    private static List<String> evidence(List<Claim> claims) {
+        return claims.stream()
+                .filter(claim -> !claim.state().equals(Claim.FAILED))
+                .filter(claim -> !claim.id().equals(Claim.ANSWERS) || claim.state().equals(Claim.NOT_SHOWN))
+                .map(claim -> TrialClaims.sentence(claim) + " " + claim.evidence())
+                .toList();
     }
 
     private Stream<String> ofNoDisturbance() {

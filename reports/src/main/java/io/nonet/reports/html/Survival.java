@@ -1,5 +1,7 @@
 package io.nonet.reports.html;
 
+import io.nonet.reports.model.TrialClaims;
+
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -137,7 +139,7 @@ public final class Survival {
                         all(jobs, Details::singles),
                         // The rule that the sum of the failed requests needs.
                         conditions(Collections.max(alike, Comparator.comparing(one -> one.failedRequests()
-                                .orElse(0)))))));
+                                .orElse(0)))), TrialClaims.of(jobs))));
     }
 
     /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */

@@ -154,7 +154,7 @@ public final class ControlRun {
                         details.notChecked(),
                         findings,
                         details.singles(),
-                        details.conditions())));
+                        details.conditions(), doubt.isPresent() ? List.of() : details.claims())));
     }
 
     /** The same for a job that did not start. */

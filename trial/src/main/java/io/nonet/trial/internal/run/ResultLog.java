@@ -241,7 +241,6 @@ final class ResultLog {
                                         .distinct()
                                         .toList(),
                                 own.findings(),
-                                own.singles(),
-                                conditions)));
+                                own.singles(), conditions, own.claims())));
     }
 }

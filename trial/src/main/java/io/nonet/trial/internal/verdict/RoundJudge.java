@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.trial.internal.round.Writes;
 
 import io.nonet.client.nomad.Allocation;
@@ -222,7 +223,20 @@ public final class RoundJudge {
                         job.groups().stream()
                                 .filter(seen -> round.isSingle(seen.group()))
                                 .map(this::single)
-                                .toList())));
+                                .toList(),
+                        Optional.empty(),
+                        claims(hasFailed))));
+    }
+
+    /** A round whose failures were withdrawn shows nothing, and a stand-in shows nothing of the job's program. */
+    private List<Claim> claims(boolean hadFailed) {
+        List<Claim> claims = job.substitutes().standIns() ? List.of() : new Claims(round, job, findings).all();
+        if (!hadFailed || Findings.anyFailure(findings)) {
+            return claims;
+        }
+        return claims.stream()
+                .map(claim -> new Claim(claim.id(), Claim.NOT_SHOWN, "In " + round.disturbance() + " the job may not be to blame."))
+                .toList();
     }
 
     /** Gives the line of a block to all that a part of the judge finds. */

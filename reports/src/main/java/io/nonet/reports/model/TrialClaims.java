@@ -1,0 +1,52 @@
+package io.nonet.reports.model;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.time.Duration;
+import io.nonet.observe.Observation.JobTried;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import io.nonet.observe.Observation.JobTried.Claim;
+import java.util.List;
+
+/** What a whole trial shows of the claims of its jobs. */
+public final class TrialClaims {
+    private static final List<String> WORST_FIRST = List.of(Claim.FAILED, Claim.NOT_SHOWN, Claim.SHOWN);
+    private static final List<String> IDS = List.of(Claim.ANSWERS, Claim.KEEPS_DATA, Claim.DOES_WORK);
+
+    private TrialClaims() {}
+
+    /** Each claim in its worst state. Its evidence is that of each job with that state, from the disturbance with the longest silence. */
+    public static List<Claim> of(List<JobTried> tried) {
+        List<JobTried> gravestFirst = tried.stream()
+                .sorted(Comparator.comparing((JobTried one) -> one.longestSilence().orElse(Duration.ZERO)).reversed())
+                .toList();
+        return IDS.stream().flatMap(id -> worst(id, gravestFirst).stream()).toList();
+    }
+
+    private static Optional<Claim> worst(String id, List<JobTried> tried) {
+        for (String state : WORST_FIRST) {
+            Map<String, String> byJob = new TreeMap<>();
+            tried.stream().flatMap(one -> one.details().stream()).forEach(details -> details.claims().stream()
+                    .filter(claim -> claim.id().equals(id) && claim.state().equals(state))
+                    .forEach(claim -> byJob.putIfAbsent(details.job(), claim.evidence())));
+            if (!byJob.isEmpty()) {
+                return Optional.of(new Claim(id, state, byJob.values().stream().distinct().collect(Collectors.joining(" "))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Such as {@code Keeps its data: not shown.} */
+    public static String sentence(Claim claim) {
+        String subject =
+                switch (claim.id()) {
+                    case Claim.ANSWERS -> "Answers";
+                    case Claim.KEEPS_DATA -> "Keeps its data";
+                    default -> "Does its work";
+                };
+        return subject + ": " + claim.state().replace('-', ' ') + ".";
+    }
+}
