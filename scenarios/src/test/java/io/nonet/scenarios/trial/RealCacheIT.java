@@ -90,7 +90,7 @@ class RealCacheIT {
     }
 
     @Test
-    void aFailedLoginIsSaidAndFallsBackToConnections(Cluster cluster) {
+    void aFailedLoginIsSaidAndConnectionsEarnNoYes(Cluster cluster) {
         JobFile locked =
                 changed(job("redis-cache"), "\"--maxmemory\",", "\"--user\", \"default\", \"off\", \"--maxmemory\",");
 
@@ -100,7 +100,7 @@ class RealCacheIT {
                 .maxOutage(ANY_OUTAGE)
                 .run(cluster);
 
-        result.requireSurvived();
+        assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(result.findings("no-writes")).singleElement().asString().contains("Redis");
         assertThat(result.disturbances().get(0).details().orElseThrow().asked())
                 .singleElement()

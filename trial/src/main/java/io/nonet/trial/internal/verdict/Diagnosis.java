@@ -140,6 +140,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
 
     private int instances() {
         return seen.group().services().stream()
+                .filter(service -> !round.members().isAddress(service))
                 .mapToInt(service -> round.instances(service.name()))
                 .min()
                 .orElse(0);

@@ -103,7 +103,7 @@ class JetStreamTest {
             INFO {"jetstream":true,"auth_required":true,"cluster":"c"}    | UNAVAILABLE
             INFO {"jetstream":true,"client_id":4,"leafnode_urls":["a:1"]} | UNAVAILABLE
             HTTP/1.1 400 Bad Request                                      | UNAVAILABLE
-            INFO {"client_ip":"::1"}                                      | REJECTED
+            INFO {"client_ip":"::1"}                                      | KEEPS_NOTHING
             INFO {"client_ip":"::1","jetstream":true,"tls_required":true} | REJECTED""")
     void onlyAClientPortWithJetStreamGetsThePassword(String greeting, Failure.Kind kind) throws Exception {
         server.greeting = greeting;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** What makes a yes, in rounds that are made up. */
-class EvidenceTest {
+class ClaimsTest {
     private static final String SERVICE = "'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]}]";
     private static final Group GROUP = TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Tasks':[{'Name':'db','Driver':'docker'}]");
     private static final Group WITH_PEERS =
@@ -61,6 +61,8 @@ class EvidenceTest {
 
         assertThat(round.verdict().verdict()).isEqualTo(verdict);
         assertThat(claims(round)).containsExactly("answers shown", "keeps-data " + state);
+        assertThat(round.verdict().findings().stream().anyMatch(finding -> finding.id().equals("records-split")))
+                .isEqualTo(notEverywhere > 0);
         assertThat(round.verdict().advice().stream().anyMatch(advice -> advice.stanza().equals("volume")))
                 .as("a volume helps only against a loss")
                 .isEqualTo(lost > 0);
