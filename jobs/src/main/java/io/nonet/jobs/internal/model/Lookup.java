@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 public record Lookup(String service, boolean inNomad) {
     private static final Pattern BY_DNS =
-            Pattern.compile("(?<![\\w}-])_?([A-Za-z0-9][\\w-]*+)(?:\\._\\w+)?\\.service\\.(?:[\\w-]+\\.)?consul\\b");
+            Pattern.compile("(?<![\\w}$-])_?([A-Za-z0-9][\\w-]*+)(?:\\._\\w+)?\\.service\\.(?:[\\w-]+\\.)?consul\\b");
     private static final Pattern BY_API = Pattern.compile("/v1/(?:health|catalog)/service/([\\w-]++)(?![${%])");
     private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \\t]*(?:#|//).*$");
 

@@ -113,7 +113,7 @@ public final class ChangedJobs {
     private static Stream<String> wordsOf(JobEntry job) {
         return Stream.concat(
                         job.render().stream(),
-                        Stream.of(TrialKeys.CHECK, TrialKeys.REQUEST, TrialKeys.FROM)
+                        Stream.of(TrialKeys.CHECK, TrialKeys.REQUEST, TrialKeys.RECORDS, TrialKeys.FROM)
                                 .flatMap(key -> job.settings().texts(key).stream()))
                 .map(text -> text.replaceAll("\\$(PWD|\\{PWD})\"?/", ""))
                 .flatMap(text ->

@@ -45,7 +45,7 @@ public final class TrialKeys {
                     "REQUESTS",
                     "'[SERVICE] METHOD /PATH [BODY] -> METHOD /PATH [BODY]': a request that writes record {n}, and one that"
                             + " reads it. Nonet counts the records that are lost. Once for each service.")
-            .shownAs(text -> RecordRequests.parse(text, ServiceRequest::parse).toString());
+            .shownAs(text -> RecordRequests.split(text).stream().map(half -> ServiceRequest.parse(half).toString()).collect(Collectors.joining(" -> ")));
 
     public static final Key REQUEST_TIMEOUT = Key.text(
             "request-timeout",

@@ -114,6 +114,9 @@ public final class Victims {
         groups.forEach(group -> setup.clients().leaderIn(group)
                 .filter(leader -> running.stream().anyMatch(one -> group.has(one) && one.id().equals(leader.allocation())))
                 .ifPresent(leader -> leaders.put(group, leader)));
+        // A leader that is not known, or whose client may have to stay, is not aimed at.
+        leaders.entrySet().removeIf(own -> running.stream().anyMatch(one -> own.getKey().has(one) && runsNeededVault(one.nodeName())));
+        groups.stream().filter(group -> !leaders.containsKey(group)).forEach(membersLeft::remove);
         List<Allocation> next = new ArrayList<>();
         leaders.forEach((group, leader) -> running.stream()
                 .filter(one -> group.has(one) && isNext(group, leader, one))

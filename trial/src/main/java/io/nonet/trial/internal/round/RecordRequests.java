@@ -38,7 +38,7 @@ public record RecordRequests(ServiceRequest write, ServiceRequest read) {
     }
 
     /** The texts before and after the arrow. */
-    private static List<String> split(String text) {
+    public static List<String> split(String text) {
         List<MatchResult> arrows = ARROW.matcher(text).results().toList();
         if (arrows.isEmpty()) {
             throw wrong("two requests with -> between them");

@@ -261,9 +261,10 @@ public record ServiceProbe(
         return byName.values().stream().map(ServiceProbe::ofBestCheck).toList();
     }
 
-    /** Whether callers find a group only by the names of its instances, which then count as one service. */
+    /** Whether members that know each other have only names of their own, which then count as one service. Shards do not. */
     private static boolean isOnlyByIndex(Group group, ServiceBlock service) {
         return service.namesEachInstance()
+                && group.looksUp(group)
                 && !service.port().isEmpty()
                 && service.proxy().isEmpty()
                 && group.services().stream().noneMatch(ServiceProbe::canAsk);

@@ -120,8 +120,12 @@ final class JobsUnderLoad {
             if (request.writes()) {
                 clients.startWrites(timeout);
             }
-            request.recordsByProbe(probes, jobs.groups())
-                    .forEach((probe, records) -> clients.startRecords(probe, records, limits.requestTimeout()));
+            request.recordsByProbe(probes, jobs.groupsOfAllVersions()).forEach((probe, records) -> {
+                // An old version may lack the service.
+                if (jobs.instances(probe.service()) > 0) {
+                    clients.startRecords(probe, records, limits.requestTimeout());
+                }
+            });
             clients.keepConnections();
             disturb.accept(new Rounds(request, setup, place, log, mishaps));
         } finally {

@@ -189,7 +189,7 @@ public final class Clients implements AutoCloseable {
                 .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
         stores.found.forEach((asked, store) -> {
             // The check of a member also fails in an election, which its callers expect.
-            if (!asked.isChosen() && jobs.instances(asked.service()) > 1) {
+            if (asked.isRequest() && !asked.isChosen() && jobs.instances(asked.service()) > 1) {
                 stop(asked);
             }
             start(store, WRITERS);
@@ -254,7 +254,8 @@ public final class Clients implements AutoCloseable {
     /** Keeps a connection open to each instance of the services that allow it. */
     public void keepConnections() {
         connectors.forEach((probe, connector) -> {
-            Supplier<List<Target>> listed = listed(probe);
+            StoreService store = withRecords.get(probe);
+            Supplier<List<Target>> listed = store == null ? listed(probe) : store.listed;
             if (listed.get().stream().limit(1).anyMatch(target -> KeptClients.canKeep(connector, target))) {
                 kept.put(
                         probe,
@@ -293,7 +294,7 @@ public final class Clients implements AutoCloseable {
                                     .map(own -> own.since(begin))
                                     .orElse(List.of()),
                             Optional.ofNullable(withRecords.get(probe))
-                                    .map(store -> store.readBack(cluster.timeline(), !failing.containsKey(probe))),
+                                    .map(store -> store.readBack(cluster.timeline(), jobs.instances(probe.service()), !failing.containsKey(probe))),
                             Optional.ofNullable(stores.refused.get(probe)),
                             senders.get(probe) instanceof PacedSender);
                 })

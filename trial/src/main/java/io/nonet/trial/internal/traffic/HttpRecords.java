@@ -39,6 +39,8 @@ final class HttpRecords implements Store {
     private final long base = (1000L + ThreadLocalRandom.current().nextInt(1000)) * NUMBERS;
     /** The request that reads each record. */
     private final Map<Long, ServiceRequest> reads = new ConcurrentHashMap<>();
+    /** The record that got each name last. A service that has lost its records may give their names to new ones. */
+    private final Map<ServiceRequest, Long> named = new ConcurrentHashMap<>();
     /** Whether an answer must have the record's number. Else its status tells. */
     private volatile boolean needsNumber;
 
@@ -64,6 +66,12 @@ final class HttpRecords implements Store {
             ServiceRequest ofNothing = filled(requests.read(), unwritten, any -> text(unwritten));
             if (!needsNumber && session.isAnswered(ofNothing)) {
                 throw new BadAnswer("the read also succeeds for a record that nobody wrote, and its answer lacks {n}");
+            }
+            if (!needsNumber) {
+                session.write(unwritten - 1);
+                if (!Objects.equals(named.get(requireNonNull(reads.get(FIRST))), FIRST)) {
+                    throw new BadAnswer("two records get the same name, so put {n} into the body of the write");
+                }
             }
         }
     }
@@ -134,7 +142,9 @@ final class HttpRecords implements Store {
                         throw new BadAnswer("the answer has no " + placeholder.group() + " that names the record");
                     }
                 }
-                reads.put(number, filled(read, number, placeholder -> part(placeholder, response, body)));
+                ServiceRequest own = filled(read, number, placeholder -> part(placeholder, response, body));
+                reads.put(number, own);
+                named.put(own, number);
             } catch (IOException e) {
                 throw new BadAnswer(client.reason(e));
             }
@@ -145,8 +155,9 @@ final class HttpRecords implements Store {
             Set<Long> found = new HashSet<>();
             Optional<String> all = requests.readsAll() ? answer(requests.read()) : Optional.empty();
             for (long number : wanted) {
-                Optional<String> answer = requests.readsAll() ? all : answer(requireNonNull(reads.get(number)));
-                if (answer.isPresent() && (!needsNumber || has(answer.get(), number))) {
+                ServiceRequest read = requireNonNull(reads.get(number));
+                Optional<String> answer = requests.readsAll() ? all : answer(read);
+                if (answer.isPresent() && (needsNumber ? has(answer.get(), number) : Objects.equals(named.get(read), number))) {
                     found.add(number);
                 }
             }

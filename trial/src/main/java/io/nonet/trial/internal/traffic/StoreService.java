@@ -35,12 +35,12 @@ final class StoreService {
     final ServiceProbe probe;
 
     final Ledger ledger;
+    final Supplier<List<Target>> listed;
     /** Empty for a replica. */
     final Optional<WriteClient> writer;
 
     private final String task;
     private final Function<Target, InetSocketAddress> way;
-    private final Supplier<List<Target>> listed;
     /** A service may list only its leader. */
     private final int usuallyListed;
 
@@ -95,14 +95,15 @@ final class StoreService {
     /**
      * Reads the records back from each instance that callers would ask.
      *
+     * @param instances how many it has now; a release may have lowered that
      * @param hopeful whether the service answers, so that a failed read is worth another
      */
-    Writes readBack(Timeline timeline, boolean hopeful) {
+    Writes readBack(Timeline timeline, int instances, boolean hopeful) {
         Ledger.Reading reading = ledger.reading();
         Deque<Writes> reads = new ArrayDeque<>();
         AtomicLong lastProgress = new AtomicLong();
         new Waits(timeline).until("the writes to service " + probe.service() + " are read back", TO_READ, () -> {
-            Writes now = read(reading);
+            Writes now = read(reading, Math.min(usuallyListed, instances));
             if (!now.equals(reads.peek())) {
                 lastProgress.set(timeline.nanos());
             }
@@ -123,11 +124,11 @@ final class StoreService {
         return reads.element();
     }
 
-    private Writes read(Ledger.Reading reading) {
+    private Writes read(Ledger.Reading reading, int expected) {
         List<Target> targets = listed.get();
         // One that is missing may be the only one that has a record.
-        if (targets.size() < usuallyListed) {
-            return notRead(targets.size() + " of " + Phrases.count(usuallyListed, "instance") + " were healthy");
+        if (targets.size() < expected) {
+            return notRead(targets.size() + " of " + Phrases.count(expected, "instance") + " were healthy");
         }
         try {
             return writes(reading.read(targets.stream().map(way).toList()), Optional.empty());

@@ -33,8 +33,8 @@ import io.nonet.jobs.internal.discovery.Instance;
 import java.util.List;
 
 /**
- * Finds the databases and brokers among the services, and logs in to them. It writes only where a server of the trial's own jobs owns the
- * port, or to a proxy that has shown a record of such a server.
+ * Finds the databases and brokers among the services, and logs in to them. It writes only to a port that a server of the trial's own
+ * jobs listens on itself.
  */
 final class Stores implements AutoCloseable {
     /** A server may take connections long before it takes logins. */
@@ -51,8 +51,12 @@ final class Stores implements AutoCloseable {
     private final Map<ServiceProbe, String> servers = new HashMap<>();
     /** The protocol of each service that takes no writes, and may be a replica. */
     private final Map<ServiceProbe, String> readOnly = new LinkedHashMap<>();
+    /** Those whose program has a server beside it, which Nonet cannot reach that way. */
+    private final Set<ServiceProbe> besideAServer = new LinkedHashSet<>();
     /** By the ids of allocations. */
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
+    /** Whether a server has the port, by service and allocation. */
+    private final Map<List<String>, Boolean> isServed = new ConcurrentHashMap<>();
 
     /** The services that have records, by the probes that have led to them. Replicas come last. */
     final Map<ServiceProbe, StoreService> found = new LinkedHashMap<>();
@@ -75,6 +79,9 @@ final class Stores implements AutoCloseable {
         settle("Nonet knows which services are databases or brokers", TO_LOG_IN, byService.values(), probe -> tryToLogIn(probe, timeout))
                 .forEach((probe, why) -> refused.put(
                         probe, "its group runs a server that Nonet knows, but its port does not answer like one (" + why + ")"));
+        besideAServer.stream()
+                .filter(probe -> groups(probe).noneMatch(group -> found.keySet().stream().anyMatch(other -> other.reaches(group))))
+                .forEach(probe -> refused.put(probe, "another program has its port, and the server beside that has no port of the group"));
         settle("the replicas have a first record", TO_REPLICATE, readOnly.keySet(), this::findPrimary)
                 .keySet()
                 .forEach(probe -> refused.put(
@@ -103,167 +110,206 @@ final class Stores implements AutoCloseable {
         return jobs.groups().stream().filter(probe::reaches);
     }
 
-    private Listeners listeners(ServiceProbe probe, Group group) {
-        ServiceBlock service = ServiceProbe.asked(group, List.of(probe)).get(0);
-        return new Listeners(cluster, jobs.of(group).running, group, service);
+    /** One running instance of each group that a probe reaches, since all are alike, for each block of the service. */
+    private List<Listeners> listeners(ServiceProbe probe, String port) {
+        List<Allocation> running = jobs.running();
+        return groups(probe)
+                .flatMap(group -> running.stream()
+                        .filter(group::has)
+                        .limit(1)
+                        .flatMap(allocation -> listeners(probe, port, group, allocation)))
+                .toList();
+    }
+
+    /** @param port a label; empty for the service's own */
+    private Stream<Listeners> listeners(ServiceProbe probe, String port, Group group, Allocation allocation) {
+        return ServiceProbe.asked(group, List.of(probe)).stream()
+                .map(service -> port.isEmpty()
+                        ? Stream.concat(
+                                        Stream.of(service.port()),
+                                        service.proxy().stream().flatMap(proxy -> proxy.forwardsTo().stream()))
+                                .toList()
+                        : List.of(port))
+                .distinct()
+                .map(labels -> new Listeners(cluster, jobs.of(group).running, group, allocation, labels));
+    }
+
+    /** A service without a port has that of its check. */
+    private static String portOf(ServiceProbe probe) {
+        return probe.registrations().get(0).port().isEmpty() ? probe.call().port() : "";
     }
 
     /** Returns why it cannot be told yet what a service is. */
     private Optional<String> tryToLogIn(ServiceProbe probe, Duration timeout) {
-        Map<Listeners, List<RunningTask>> tasks = new LinkedHashMap<>();
         try {
-            groups(probe).map(group -> listeners(probe, group)).forEach(own -> tasks.put(own, own.candidates()));
-        } catch (MachineException e) {
-            return Optional.of("cannot read its tasks on their client");
-        }
-        if (tasks.entrySet().stream().allMatch(own -> serversOf(probe, own.getKey(), own.getValue()).isEmpty())) {
-            return Optional.empty();
-        }
-        int served = 0;
-        for (Map.Entry<Listeners, List<RunningTask>> own : tasks.entrySet()) {
-            List<RunningTask> owners = own.getKey().owners(own.getValue());
-            if (owners.isEmpty()) {
-                return Optional.of("no program listens on it");
+            Map<Listeners, List<RunningTask>> tasks = new LinkedHashMap<>();
+            listeners(probe, portOf(probe)).forEach(own -> tasks.put(own, own.candidates()));
+            Map<Listeners, List<RunningTask>> known = new LinkedHashMap<>();
+            tasks.forEach((own, all) -> known.put(own, serversOf(probe, own.group(), all)));
+            if (known.values().stream().allMatch(List::isEmpty)) {
+                return Optional.empty();
             }
-            served += serversOf(probe, own.getKey(), owners).size() == owners.size() ? 1 : 0;
-        }
-        Listeners first = tasks.keySet().iterator().next();
-        try {
-            if (served == tasks.size()) {
-                open(probe, tasks, timeout);
+            List<RunningTask> owners = new ArrayList<>();
+            for (Map.Entry<Listeners, List<RunningTask>> own : tasks.entrySet()) {
+                List<RunningTask> listening = own.getKey().owners(own.getValue());
+                if (listening.isEmpty()) {
+                    return Optional.of("no program listens on it");
+                }
+                owners.addAll(listening);
+            }
+            Listeners first = tasks.keySet().iterator().next();
+            if (owners.stream().allMatch(task -> Database.isIn(task, false))) {
+                open(probe, portOf(probe), owners.get(0).name(), timeout).ifPresent(store -> found.put(probe, store));
             } else if (tasks.size() == 1) {
-                openPastProxy(probe, first, serversOf(probe, first, requireNonNull(tasks.get(first))).get(0), timeout);
-            } else if (served > 0) {
-                refused.put(probe, "in some of its groups another program than the server has its port");
+                openPastProxy(probe, first, requireNonNull(known.get(first)).get(0), timeout);
+            } else {
+                refused.put(probe, "not every group has a server that listens on its port itself");
             }
             return Optional.empty();
         } catch (IOException e) {
             return Optional.ofNullable(e.getMessage());
+        } catch (MachineException e) {
+            return Optional.of("cannot read its tasks on their client");
         }
     }
 
     /** Those of the tasks whose servers a probe may reach. The other ports of a server, such as that of its metrics, never answer. */
-    private List<RunningTask> serversOf(ServiceProbe probe, Listeners listeners, List<RunningTask> tasks) {
+    private List<RunningTask> serversOf(ServiceProbe probe, Group group, List<RunningTask> tasks) {
+        String port = probe.registrations().get(0).port();
         return tasks.stream()
                 .filter(task -> Database.isIn(task, probe.isRequest() && probe.call().port().isEmpty()))
                 .filter(task -> servers.entrySet().stream()
-                        .noneMatch(known -> !known.getKey().equals(probe)
-                                && known.getKey().reaches(listeners.group())
+                        .noneMatch(known -> !known.getKey().registrations().get(0).port().equals(port)
+                                && known.getKey().reaches(group)
                                 && known.getValue().equals(task.name())))
                 .toList();
     }
 
-    /** Opens the database at the first instance that takes writes. */
-    private void open(ServiceProbe probe, Map<Listeners, List<RunningTask>> tasks, Duration timeout) throws IOException {
-        List<Allocation> running = jobs.running();
-        List<Instance> listed = instances(probe);
-        if (listed.isEmpty()) {
+    /**
+     * Opens the database at the first instance that takes writes. Empty if it keeps nothing, is read-only, or refuses them.
+     *
+     * @param port a label on which the server itself listens; empty for the service's own
+     */
+    private Optional<StoreService> open(ServiceProbe probe, String port, String task, Duration timeout) throws IOException {
+        Supplier<List<Target>> listed = targets.listed(probe, () -> served(probe, port), port);
+        Function<Target, InetSocketAddress> way = way(port.isEmpty() ? probe : probe.direct());
+        Supplier<List<RunningTask>> tasks = () -> listeners(probe, port).stream()
+                .flatMap(own -> own.owners(own.candidates()).stream())
+                .toList();
+        List<Target> instances = listed.get();
+        if (instances.isEmpty()) {
             throw new IOException("no instance is listed");
         }
-        for (Instance instance : listed) {
-            Listeners own = tasks.keySet().stream()
-                    .filter(one -> running.stream()
-                            .anyMatch(allocation -> allocation.id().equals(instance.allocation())
-                                    && one.group().has(allocation)))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("an instance that is listed does not run"));
-            String task = own.owners(requireNonNull(tasks.get(own))).get(0).name();
-            Target target = new Target(instance.node(), instance.address(), instance.port());
+        Optional<StoreService> store = Optional.empty();
+        for (Target target : instances) {
+            readOnly.remove(probe);
             try {
-                Optional<Database> database = Database.open(
-                                () -> own.owners(own.candidates()),
-                                way(probe).apply(target),
-                                jobs.instances(probe.service()),
-                                timeout);
-                readOnly.remove(probe);
+                Optional<Database> database =
+                        Database.open(tasks, way.apply(target), jobs.instances(probe.service()), timeout);
                 if (database.isPresent()) {
-take(probe, database.get());
-} else {
-servers.put(probe, task);
-}
-                return;
+                    Ledger ledger = new Ledger(database.get());
+                    WriteClient client = new WriteClient(ledger, way, listed, cluster.timeline()::nanos);
+                    client.findWriters(jobs.instances(probe.service()));
+                    ServiceProbe writing = probe.writing(database.get().protocol());
+                    store = Optional.of(new StoreService(writing, database.get().task(), ledger, Optional.of(client), way, listed));
+                }
+                break;
             } catch (Database.Refused e) {
-                servers.put(probe, task);
                 if (!e.isReadOnly()) {
-                    readOnly.remove(probe);
                     refused.put(probe, "it speaks " + e.protocol() + ", but " + e.getMessage());
-                    return;
+                    break;
                 }
                 readOnly.put(probe, e.protocol());
             }
         }
+        servers.put(probe, task);
+        return store;
     }
 
-    /** A proxy may lead to anybody's database. So the first record goes to a port of the server itself, and the proxy must show it. */
-    private void openPastProxy(ServiceProbe probe, Listeners listeners, RunningTask server, Duration timeout) {
-        for (Map.Entry<Integer, Target> port : listeners.ownPorts(server).entrySet()) {
-            try {
-                Optional<Database> database = Database.open(
-                        () -> listeners.candidates().stream()
-                                .filter(task -> task.name().equals(server.name()))
-                                .map(task -> task.behind(Set.of(port.getKey())))
-                                .toList(),
-                        way(probe.direct()).apply(port.getValue()),
-                        jobs.instances(probe.service()),
-                        timeout);
-                if (database.isPresent() && isAtAll(database.get(), probe)) {
-                    take(probe, database.get());
-                    return;
+    /**
+     * A proxy may lead to anybody's database. So the records go to a port of the server itself, and the proxy counts as a replica if it
+     * shows them. If it does not, the service is not that server's.
+     */
+    private void openPastProxy(ServiceProbe probe, Listeners listeners, RunningTask server, Duration timeout) throws IOException {
+        List<String> labels = listeners.labelsOf(server);
+        if (labels.isEmpty()) {
+            besideAServer.add(probe);
+            return;
+        }
+        Optional<StoreService> store = open(probe, labels.get(0), server.name(), timeout);
+        if (store.isPresent() && copies(probe, store.get())) {
+            found.put(store.get().probe, store.get());
+            found.put(probe, replica(probe, store.get()));
+        } else if (store.isPresent()) {
+            servers.remove(probe);
+        }
+    }
+
+    /**
+     * The instances that may get writes. In a release, the other version may have another program at the port, so each instance is looked
+     * at once.
+     */
+    private List<Instance> served(ServiceProbe probe, String port) {
+        boolean hasOneVersion = jobs.all.stream().allMatch(job -> jobs.otherVersion(job).isEmpty());
+        return instances(probe).stream()
+                .filter(one -> hasOneVersion || isServed(probe, port, one.allocation()))
+                .toList();
+    }
+
+    private boolean isServed(ServiceProbe probe, String port, String id) {
+        List<String> key = List.of(probe.service(), id);
+        try {
+            if (!isServed.containsKey(key)) {
+                List<RunningTask> owners = jobs.running().stream()
+                        .filter(allocation -> allocation.id().equals(id))
+                        .flatMap(allocation -> groups(probe)
+                                .filter(group -> group.has(allocation))
+                                .flatMap(group -> listeners(probe, port, group, allocation)))
+                        .flatMap(own -> own.owners(own.candidates()).stream())
+                        .toList();
+                if (!owners.isEmpty()) {
+                    isServed.put(key, owners.stream().allMatch(task -> Database.isIn(task, false)));
                 }
-            } catch (IOException e) {
-                // Then the service is not that server's, and is asked as before.
             }
+        } catch (ClientException | MachineException e) {
+            // The next write asks again.
         }
+        return isServed.getOrDefault(key, false);
     }
 
-    private boolean isAtAll(Store store, ServiceProbe probe) throws IOException {
+    /** Whether each instance of a service shows the first record of a store. */
+    private boolean copies(ServiceProbe probe, StoreService primary) {
         List<Target> listed = listed(probe).get();
-        for (Target target : listed) {
-            if (!store.isAt(way(probe).apply(target))) {
-                return false;
+        try {
+            for (Target target : listed) {
+                if (!primary.ledger.store().isAt(way(probe).apply(target))) {
+                    return false;
+                }
             }
+            return !listed.isEmpty();
+        } catch (IOException e) {
+            // It has other logins than that server, speaks something else, or is still starting.
+            return false;
         }
-        return !listed.isEmpty();
     }
 
-    private void take(ServiceProbe probe, Database database) throws IOException {
-        Ledger ledger = new Ledger(database);
-        WriteClient client = new WriteClient(ledger, way(probe), listed(probe), cluster.timeline()::nanos);
-        client.findWriters(jobs.instances(probe.service()));
-        servers.put(probe, database.task());
-        found.put(
-                probe,
-                new StoreService(
-                        probe.writing(database.protocol()),
-                        database.task(),
-                        ledger,
-                        Optional.of(client),
-                        way(probe),
-                        listed(probe)));
+    private StoreService replica(ServiceProbe probe, StoreService primary) {
+        return new StoreService(
+                probe.loggingIn(primary.ledger.store().protocol()),
+                requireNonNull(servers.get(probe)),
+                primary.ledger,
+                Optional.empty(),
+                way(probe),
+                listed(probe));
     }
 
     /** Returns why a service that takes no writes is not known to copy one that does. */
     private Optional<String> findPrimary(ServiceProbe probe) {
-        for (StoreService primary : List.copyOf(found.values())) {
-            Store store = primary.ledger.store();
-            try {
-                if (store.protocol().equals(readOnly.get(probe)) && isAtAll(store, probe)) {
-                    found.put(
-                            probe,
-                            new StoreService(
-                                    probe.loggingIn(store.protocol()),
-                                    requireNonNull(servers.get(probe)),
-                                    primary.ledger,
-                                    Optional.empty(),
-                                    way(probe),
-                                    listed(probe)));
-                    return Optional.empty();
-                }
-            } catch (IOException e) {
-                // It has other logins than that server, or is still starting.
-            }
-        }
-        return Optional.of("it has no record of another service");
+        Optional<StoreService> primary = found.values().stream()
+                .filter(store -> store.ledger.store().protocol().equals(readOnly.get(probe)) && copies(probe, store))
+                .findFirst();
+        primary.ifPresent(store -> found.put(probe, replica(probe, store)));
+        return primary.isPresent() ? Optional.empty() : Optional.of("it has no record of another service");
     }
 
     /** The allocation of a group that takes the writes of its peers, with its server's task. */
@@ -292,7 +338,7 @@ servers.put(probe, task);
 
     /** At the service's own port. */
     Supplier<List<Target>> listed(ServiceProbe probe) {
-        return targets.listed(probe, () -> instances(probe), "");
+        return targets.listed(probe, () -> instances(probe), portOf(probe));
     }
 
     /** Without those of another job whose service has the same name. */

@@ -84,12 +84,14 @@ public final class DataFiles {
                 .removeIf(entry -> atStart.files().containsKey(entry.getKey())
                         || weight(entry.getKey()) == Weight.NOTHING
                         || entry.getValue().has(Sign.LOG)
+                        || matches(OUTPUT, entry.getValue())
+                        || matches(LOG, entry.getValue())
                         || (!getsWrites && matches(CACHE, entry.getValue())));
-        Map<String, Long> byStorage =
-                added.values().stream().collect(Collectors.groupingBy(File::storage, Collectors.counting()));
+        Function<File, List<?>> pile = file -> List.of(file.storage(), matches(CACHE, file));
+        Map<List<?>, Long> sizes = added.values().stream().collect(Collectors.groupingBy(pile, Collectors.counting()));
         added.forEach((key, file) -> {
             Weight least = getsWrites && !matches(CACHE, file) ? Weight.DATA : Weight.UNSURE;
-            if (byStorage.getOrDefault(file.storage(), 0L) >= PILE && !weight(key).isAtLeast(least)) {
+            if (sizes.getOrDefault(pile.apply(file), 0L) >= PILE && !weight(key).isAtLeast(least)) {
                 weights.put(key, least);
             }
         });

@@ -119,9 +119,9 @@ final class GroupData {
         if (checkPassed) {
             return Evidence.CHECK_PASSED;
         }
-        if (written.stream()
-                .filter(some -> some.probe().isChosen())
-                .anyMatch(some -> some.writes().flatMap(Writes::areAllThere).orElse(false))) {
+        // Records say nothing of what the user's other requests have written.
+        List<Traffic> ofUser = round.trafficOf(group).stream().filter(some -> some.probe().asksForChanges()).toList();
+        if (!ofUser.isEmpty() && ofUser.stream().allMatch(some -> some.writes().flatMap(Writes::areAllThere).orElse(false))) {
             return Evidence.RECORDS_ARE_THERE;
         }
         return round.members().hasPeers(group) ? Evidence.HAS_PEERS : Evidence.NONE;
@@ -169,7 +169,7 @@ final class GroupData {
     void explain(Causes causes) {
         boolean wasStopped = round.impact().stopsInstances();
         // A volume keeps no two instances alike, and a replica gets its records from its primary.
-        if (written.stream().anyMatch(some -> some.probe().call().protocol() == ServiceProbe.Protocol.LOGINS)
+        if ((!written.isEmpty() && written.stream().allMatch(some -> some.probe().call().protocol() == ServiceProbe.Protocol.LOGINS))
                 || writes().anyMatch(one -> one.notEverywhere() > 0)) {
             return;
         }

@@ -50,6 +50,9 @@ public final class RoundJudge {
     /** For a service to learn that a single instance that it needs is back. */
     private static final Duration TO_FOLLOW = Duration.ofSeconds(10);
 
+    /** NATS waits up to 9 s before it elects another leader, and a write that is under way runs out of time first. */
+    private static final Duration ELECTION = Duration.ofSeconds(15);
+
     private final RoundRecord round;
     private final JobRecord job;
     private final Impact impact;
@@ -457,6 +460,9 @@ public final class RoundJudge {
                         request -> accepted.stream().anyMatch(down -> explains(down, request))
                                 || (limits.retries() && retry.hides(request))
 || metAnElection(some, request)));
+        if (isReplicated(some) && limits.maxOutage().isEmpty() && some.requests().silence().compareTo(ELECTION) <= 0) {
+            found.removeIf(FindingType.OUTAGE::matches);
+        }
         if (limits.retries() || found.stream().anyMatch(FindingType.FAILED_REQUESTS::matches)) {
             retry.note(limits).ifPresent(findings::add);
         }

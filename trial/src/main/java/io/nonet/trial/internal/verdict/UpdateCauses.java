@@ -60,7 +60,8 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
         }
         List<Happened> events = new TaskEvents(seen.group(), seen.before(), seen.seen()).all();
         Optional<Happened> prestart = events.stream()
-                .filter(one -> one.event().type().equals("Started") && isPrestart(one.task()) && !isOld(one))
+                // A quick task may have done its work before Nomad reports its start.
+                .filter(one -> one.event().type().equals("Task Setup") && isPrestart(one.task()) && !isOld(one))
                 .findFirst();
         Set<String> old = oldTargets(events);
         List<Answered> errors = round.trafficOf(seen.group()).stream()

@@ -98,6 +98,20 @@ class HttpRecordsTest {
         assertThat(ledger.reading().read(List.of(server.getAddress()))).isEqualTo(new Ledger.Count(3, 1, 0));
     }
 
+    @Test
+    void aRecordWhoseNameWasGivenToAnotherIsLost() throws IOException {
+        Ledger ledger = new Ledger(open("POST /files hello -> GET /files/{answer}"));
+        try (Store.Session session = ledger.store().logIn(server.getAddress())) {
+            ledger.write(session);
+            kept.clear();
+            for (int i = 0; i < 5; i++) {
+                ledger.write(session);
+            }
+        }
+
+        assertThat(ledger.reading().read(List.of(server.getAddress()))).isEqualTo(new Ledger.Count(6, 1, 0));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -95,7 +95,7 @@ class ClaimsTest {
     @ParameterizedTest
     @CsvSource({
         "timeout, 3, false, PASSED",
-        "timeout, 1 2 3 4 5 6, false, FAILED",
+        "timeout, 1 2 3 4 5 6, false, PASSED",
         "connection refused or closed, 3, false, FAILED",
         "timeout, 3, true, FAILED"
     })

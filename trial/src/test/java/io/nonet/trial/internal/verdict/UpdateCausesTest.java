@@ -61,7 +61,10 @@ class UpdateCausesTest {
     void theNamesOfInstancesAreAskedOnlyIfTheGroupHasNoOther() {
         String byIndex = "{'Name':'db-${NOMAD_ALLOC_INDEX}','PortLabel':'db'}";
 
-        assertThat(probes(List.of(TestingGroups.group("'Services':[" + byIndex + "]")))).hasSize(1);
+        String peers = ",'Tasks':[{'Name':'main','Env':{'JOIN':'db-0.service.consul'}}]";
+
+        assertThat(probes(List.of(TestingGroups.group("'Services':[" + byIndex + "]" + peers)))).hasSize(1);
+        assertThat(probes(List.of(TestingGroups.group("'Services':[" + byIndex + "]")))).as("shards").isEmpty();
         assertThat(probes(List.of(TestingGroups.group("'Services':[" + byIndex + ",{'Name':'db','PortLabel':'db'}]"))))
                 .map(ServiceProbe::service)
                 .containsExactly("db");
@@ -77,7 +80,7 @@ class UpdateCausesTest {
         List<Allocation> before = List.of(allocation("old", Map.of()));
         List<Allocation> seen = List.of(
                 allocation("old", Map.of("app", task("Killing", oldOneStops))),
-                allocation("new", Map.of("migrate", task("Started", 4), "app", task("Started", 8))));
+                allocation("new", Map.of("migrate", task("Task Setup", 4), "app", task("Started", 8))));
 
         JobTried result = new TestingRound(UPDATE)
                 .group(group, before, seen, Optional.empty(), TestingRound.NO_FILES)
