@@ -1,7 +1,5 @@
 package io.nonet.cli.trial;
 
-import io.nonet.reports.model.TrialClaims;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +10,7 @@ import io.nonet.observe.Observation.JobTried.Location;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.model.TrialClaims;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.time.Duration;

@@ -1,17 +1,15 @@
 package io.nonet.cli.trial;
 
-import java.util.stream.Collectors;
-import io.nonet.reports.model.TrialClaims;
-
-import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -21,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +36,9 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         String sentence = "Result: " + OutcomeWords.result(outcome)
                 + (result.substitutes().standIns() ? ", with stand-ins" : "")
                 + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + "."
-                + claims.stream().map(claim -> " " + TrialClaims.sentence(claim)).collect(Collectors.joining());
+                + claims.stream()
+                        .map(claim -> " " + TrialClaims.sentence(claim))
+                        .collect(Collectors.joining());
         // Scripts read by line.
         List<String> lines = new ArrayList<>(
                 Table.wrap(sentence, Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
@@ -63,7 +64,8 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     private static List<String> evidence(List<Claim> claims) {
         return claims.stream()
                 .filter(claim -> !claim.state().equals(Claim.FAILED))
-                .filter(claim -> !claim.id().equals(Claim.ANSWERS) || claim.state().equals(Claim.NOT_SHOWN))
+                .filter(claim ->
+                        !claim.id().equals(Claim.ANSWERS) || claim.state().equals(Claim.NOT_SHOWN))
                 .map(claim -> TrialClaims.sentence(claim) + " " + claim.evidence())
                 .toList();
     }

@@ -379,7 +379,7 @@ public enum FindingType {
             Gravity.NOTE,
             Accept.NO,
             "Nonet could not write to a database or a broker, for example because its login failed. If the service"
- + " then got only TCP connections, and you gave no check, the result is inconclusive.",
+                    + " then got only TCP connections, and you gave no check, the result is inconclusive.",
             "Remove the reason in the text, or check the data with `--check`."),
     STOPPED_WITHOUT_DELAY(
             Gravity.NOTE,

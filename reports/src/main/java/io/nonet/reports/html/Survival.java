@@ -1,7 +1,5 @@
 package io.nonet.reports.html;
 
-import io.nonet.reports.model.TrialClaims;
-
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
@@ -11,6 +9,7 @@ import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.model.RunReport;
+import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
 import io.nonet.reports.model.Words;
 import java.time.Duration;
@@ -139,7 +138,8 @@ public final class Survival {
                         all(jobs, Details::singles),
                         // The rule that the sum of the failed requests needs.
                         conditions(Collections.max(alike, Comparator.comparing(one -> one.failedRequests()
-                                .orElse(0)))), TrialClaims.of(jobs))));
+                                .orElse(0)))),
+                        TrialClaims.of(jobs))));
     }
 
     /** What a reader wants first: how the single instances fared, why they were down for so long, and whether the writes are there. */

@@ -1,15 +1,14 @@
 package io.nonet.reports.model;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Claim;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-
-import io.nonet.observe.Observation.JobTried.Claim;
-import java.util.List;
+import java.util.stream.Collectors;
 
 /** What a whole trial shows of the claims of its jobs. */
 public final class TrialClaims {
@@ -21,7 +20,9 @@ public final class TrialClaims {
     /** Each claim in its worst state. Its evidence is that of each job with that state, from the disturbance with the longest silence. */
     public static List<Claim> of(List<JobTried> tried) {
         List<JobTried> gravestFirst = tried.stream()
-                .sorted(Comparator.comparing((JobTried one) -> one.longestSilence().orElse(Duration.ZERO)).reversed())
+                .sorted(Comparator.comparing(
+                                (JobTried one) -> one.longestSilence().orElse(Duration.ZERO))
+                        .reversed())
                 .toList();
         return IDS.stream().flatMap(id -> worst(id, gravestFirst).stream()).toList();
     }
@@ -33,7 +34,8 @@ public final class TrialClaims {
                     .filter(claim -> claim.id().equals(id) && claim.state().equals(state))
                     .forEach(claim -> byJob.putIfAbsent(details.job(), claim.evidence())));
             if (!byJob.isEmpty()) {
-                return Optional.of(new Claim(id, state, byJob.values().stream().distinct().collect(Collectors.joining(" "))));
+                return Optional.of(
+                        new Claim(id, state, byJob.values().stream().distinct().collect(Collectors.joining(" "))));
             }
         }
         return Optional.empty();

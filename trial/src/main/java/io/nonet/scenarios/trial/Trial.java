@@ -1,7 +1,5 @@
 package io.nonet.scenarios.trial;
 
-import io.nonet.trial.internal.round.RecordRequests;
-
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -13,6 +11,7 @@ import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.fix.FoundChanges;
 import io.nonet.trial.internal.fix.SameCluster;
 import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.TrialOutcome.End;

@@ -1,7 +1,5 @@
 package io.nonet.jobs.internal.model;
 
-import java.util.Map;
-
 import io.nonet.client.consul.HealthCheck;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
@@ -10,6 +8,7 @@ import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,7 +68,8 @@ public record ServiceBlock(
 
     /** Whether the only variable in its name is the index of the allocation. */
     public boolean namesEachInstance() {
-        return hasVariableInName() && !Variables.PATTERN.matcher(nameOfInstance(0)).find();
+        return hasVariableInName()
+                && !Variables.PATTERN.matcher(nameOfInstance(0)).find();
     }
 
     /** The name that the allocation of this index registers. */

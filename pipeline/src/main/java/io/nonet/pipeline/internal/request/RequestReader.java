@@ -1,9 +1,5 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.trial.internal.round.RecordRequests;
-
-import static io.nonet.pipeline.internal.request.TrialKeys.RECORDS;
-import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
 import static io.nonet.pipeline.internal.request.TrialKeys.AGAINST;
 import static io.nonet.pipeline.internal.request.TrialKeys.CACHE;
 import static io.nonet.pipeline.internal.request.TrialKeys.CHECK;
@@ -12,8 +8,10 @@ import static io.nonet.pipeline.internal.request.TrialKeys.HOLD;
 import static io.nonet.pipeline.internal.request.TrialKeys.MAX_OUTAGE;
 import static io.nonet.pipeline.internal.request.TrialKeys.NEED_DISTURBANCE;
 import static io.nonet.pipeline.internal.request.TrialKeys.NO_WRITES;
+import static io.nonet.pipeline.internal.request.TrialKeys.RECORDS;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST_TIMEOUT;
+import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
 import static io.nonet.pipeline.internal.request.TrialKeys.SEED;
 import static io.nonet.pipeline.internal.request.TrialKeys.SERVICE;
 import static io.nonet.pipeline.internal.request.TrialKeys.THROUGH;
@@ -33,6 +31,7 @@ import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.util.List;
@@ -52,14 +51,16 @@ public record RequestReader(Host host, Frontend frontend) {
     public TrialRequest.Builder of(Settings settings, List<JobFile> files) {
         TrialRequest.Builder request = new TrialRequest.Builder(files)
                 .selection(against(settings))
-                .writes(!settings.isOn(NO_WRITES)).retries(settings.isOn(RETRY))
+                .writes(!settings.isOn(NO_WRITES))
+                .retries(settings.isOn(RETRY))
                 .seed(settings.number(SEED)
                         .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT)));
         settings.text(SERVICE).ifPresent(request::service);
         settings.choice(THROUGH, Balancer.class).ifPresent(request::through);
         settings.text(CHECK).ifPresent(command -> request.check(check(command)));
         blaming(REQUEST, () -> settings.texts(REQUEST).forEach(text -> request.request(request(text))));
-        blaming(RECORDS, () -> settings.texts(RECORDS).forEach(text -> request.records(RecordRequests.parse(text, this::request))));
+        blaming(RECORDS, () -> settings.texts(RECORDS)
+                .forEach(text -> request.records(RecordRequests.parse(text, this::request))));
         blaming(CACHE, () -> settings.texts(CACHE).forEach(request::cache));
         blaming(REQUEST_TIMEOUT, () -> settings.time(REQUEST_TIMEOUT).ifPresent(request::requestTimeout));
         blaming(MAX_OUTAGE, () -> settings.time(MAX_OUTAGE).ifPresent(request::maxOutage));

@@ -1,7 +1,5 @@
 package io.nonet.pipeline.internal.request;
 
-import io.nonet.trial.internal.round.RecordRequests;
-
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
@@ -10,7 +8,9 @@ import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.trial.internal.round.RecordRequests;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The keys that say what a trial does. {@link RequestReader} reads them. */
@@ -45,7 +45,9 @@ public final class TrialKeys {
                     "REQUESTS",
                     "'[SERVICE] METHOD /PATH [BODY] -> METHOD /PATH [BODY]': a request that writes record {n}, and one that"
                             + " reads it. Nonet counts the records that are lost. Once for each service.")
-            .shownAs(text -> RecordRequests.split(text).stream().map(half -> ServiceRequest.parse(half).toString()).collect(Collectors.joining(" -> ")));
+            .shownAs(text -> RecordRequests.split(text).stream()
+                    .map(half -> ServiceRequest.parse(half).toString())
+                    .collect(Collectors.joining(" -> ")));
 
     public static final Key REQUEST_TIMEOUT = Key.text(
             "request-timeout",
@@ -73,7 +75,8 @@ public final class TrialKeys {
                     + " crash, else not at all.");
 
     public static final Key RETRY = Key.flag(
-            "retry", "Callers try a failed request once more, as proxies do: it does not count if the next one succeeds.");
+            "retry",
+            "Callers try a failed request once more, as proxies do: it does not count if the next one succeeds.");
 
     public static final Key CACHE = Key.repeated(
             "cache", "SERVICE|PATH", "A service, or a path in a task, whose data may be lost. Repeatable.");
@@ -100,11 +103,14 @@ public final class TrialKeys {
                     List.of(
                             AGAINST,
                             FROM,
-                            REQUEST, RECORDS,
+                            REQUEST,
+                            RECORDS,
                             REQUEST_TIMEOUT,
                             SERVICE,
                             CHECK,
-                            MAX_OUTAGE, RETRY, CACHE,
+                            MAX_OUTAGE,
+                            RETRY,
+                            CACHE,
                             NO_WRITES,
                             THROUGH,
                             HOLD,

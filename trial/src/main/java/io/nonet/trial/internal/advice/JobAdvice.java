@@ -1,9 +1,5 @@
 package io.nonet.trial.internal.advice;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.nonet.jobs.internal.model.ServiceBlock;
-
 import static io.nonet.trial.internal.round.Trait.DRAINS;
 import static io.nonet.trial.internal.round.Trait.HITS_CLIENT;
 import static io.nonet.trial.internal.round.Trait.HITS_DATACENTER;
@@ -13,6 +9,7 @@ import static io.nonet.trial.internal.round.Trait.UPDATES;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.topology.VersionFacts;
@@ -22,6 +19,8 @@ import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,14 @@
 package io.nonet.trial.internal.advice;
 
-import io.nonet.observe.Observation.JobTried.Advice;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Group;
-import java.util.Optional;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Advises a {@code shutdown_delay} in the block in which it has an effect on a service. */
 public final class ShutdownDelay {
@@ -26,9 +25,11 @@ public final class ShutdownDelay {
     public static Advice advice(Group group, List<ServiceBlock> services, Duration delay, String why) {
         String line = "shutdown_delay = \"" + delay.toSeconds() + "s\"";
         List<TaskBlock> tasks = group.block().tasks().stream()
-                .filter(task -> services.stream().anyMatch(service -> service.task().equals(Optional.of(task.name()))))
+                .filter(task ->
+                        services.stream().anyMatch(service -> service.task().equals(Optional.of(task.name()))))
                 .toList();
-        boolean isForGroup = services.stream().anyMatch(service -> service.task().isEmpty());
+        boolean isForGroup =
+                services.stream().anyMatch(service -> service.task().isEmpty());
         List<String> lines = new ArrayList<>(isForGroup ? List.of(line) : List.of());
         tasks.forEach(task -> lines.add(ServiceAdvice.block("task \"" + task.name() + "\"", line)));
         return new Advice(

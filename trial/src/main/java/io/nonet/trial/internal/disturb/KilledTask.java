@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.trial.internal.traffic.Leader;
-
 import io.nonet.client.nomad.TaskState;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -12,6 +10,7 @@ import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.traffic.Leader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +52,12 @@ final class KilledTask implements Disturber {
             // It has ended with a task that it needs.
             return false;
         }
-        Optional<Leader> leader = stage.setup.clients().leaderIn(group)
+        Optional<Leader> leader = stage.setup
+                .clients()
+                .leaderIn(group)
                 .filter(own -> own.task().equals(name))
-                .filter(own -> running.stream().anyMatch(task -> task.allocation().id().equals(own.allocation())));
+                .filter(own ->
+                        running.stream().anyMatch(task -> task.allocation().id().equals(own.allocation())));
         List<Task> next = running.stream()
                 .filter(task -> leader.isPresent() && stage.victims.isNext(group, leader.get(), task.allocation()))
                 .toList();

@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.disturb;
 
-import java.util.EnumSet;
-import io.nonet.trial.internal.traffic.Leader;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.nomad.Allocation;
@@ -11,11 +9,13 @@ import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.traffic.Leader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -67,7 +67,9 @@ public final class Victims {
 
     /** The groups that the disturbance aims at, and has not hit yet. */
     private List<Group> missed() {
-        return aimedAt.stream().filter(group -> !hit.contains(group) || hasMembersLeft(group)).toList();
+        return aimedAt.stream()
+                .filter(group -> !hit.contains(group) || hasMembersLeft(group))
+                .toList();
     }
 
     void hits(Group group) {
@@ -111,11 +113,14 @@ public final class Victims {
                 .filter(allocation -> groups.stream().anyMatch(group -> group.has(allocation)))
                 .collect(Collectors.groupingBy(Allocation::nodeName, TreeMap::new, Collectors.toList()));
         Map<Group, Leader> leaders = new LinkedHashMap<>();
-        groups.forEach(group -> setup.clients().leaderIn(group)
-                .filter(leader -> running.stream().anyMatch(one -> group.has(one) && one.id().equals(leader.allocation())))
+        groups.forEach(group -> setup.clients()
+                .leaderIn(group)
+                .filter(leader -> running.stream()
+                        .anyMatch(one -> group.has(one) && one.id().equals(leader.allocation())))
                 .ifPresent(leader -> leaders.put(group, leader)));
         // A leader that is not known, or whose client may have to stay, is not aimed at.
-        leaders.entrySet().removeIf(own -> running.stream().anyMatch(one -> own.getKey().has(one) && runsNeededVault(one.nodeName())));
+        leaders.entrySet().removeIf(own -> running.stream()
+                .anyMatch(one -> own.getKey().has(one) && runsNeededVault(one.nodeName())));
         groups.stream().filter(group -> !leaders.containsKey(group)).forEach(membersLeft::remove);
         List<Allocation> next = new ArrayList<>();
         leaders.forEach((group, leader) -> running.stream()
@@ -131,7 +136,8 @@ public final class Victims {
                 .max(Comparator.comparingLong((List<Allocation> own) -> groups.stream()
                                 .filter(group -> own.stream().anyMatch(group::has))
                                 .count())
-                        .thenComparingLong(own -> own.stream().filter(next::contains).count())
+                        .thenComparingLong(
+                                own -> own.stream().filter(next::contains).count())
                         .thenComparingInt(List::size)
                         .thenComparingLong(own -> -bystanders(own.get(0).nodeName(), running)))
                 .orElseThrow(() -> new InconclusiveException("no client runs an instance that could be disturbed"));
@@ -178,7 +184,8 @@ public final class Victims {
     /** What the disturbance aims at and has not hit yet, in words, for each group that has such a thing. */
     public Map<Group, List<String>> left() {
         Map<Group, List<String>> left = new LinkedHashMap<>();
-        missed().forEach(group -> left.put(group, List.of(hit.contains(group) ? "another member of " + group : group.toString())));
+        missed().forEach(group ->
+                left.put(group, List.of(hit.contains(group) ? "another member of " + group : group.toString())));
         tasksLeft.forEach((group, tasks) -> {
             if (!tasks.isEmpty()) {
                 left.putIfAbsent(

@@ -28,7 +28,8 @@ public record Disk(
         Map<String, File> files,
         List<Cut> cuts,
         Map<String, String> hostNames,
-        Set<String> shells, Set<String> unnamedVolumes) {
+        Set<String> shells,
+        Set<String> unnamedVolumes) {
     public Disk {
         storages = Collections.unmodifiableSet(new TreeSet<>(storages));
         files = Collections.unmodifiableMap(new TreeMap<>(files));

@@ -38,7 +38,8 @@ public record Impact(Kind kind, Set<Trait> traits) {
         return switch (kind) {
             case CRASH -> "some (crash)";
             case OUTAGE -> "all (outage)";
-            case GRACEFUL, INDIRECT -> acceptsOutage ? "some (--max-outage)" : limits.retries() ? "some (--retry)" : "none (no crash)";
+            case GRACEFUL, INDIRECT ->
+                acceptsOutage ? "some (--max-outage)" : limits.retries() ? "some (--retry)" : "none (no crash)";
         };
     }
 }

@@ -15,8 +15,10 @@ import java.util.TreeSet;
  * @param caches the services, and the paths in tasks, whose data may be lost
  * @param retries whether callers try a request that has failed once more
  */
-public record Limits(Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches, boolean retries) {
-    public static final Limits DEFAULT = new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false);
+public record Limits(
+        Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches, boolean retries) {
+    public static final Limits DEFAULT =
+            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false);
 
     private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(2);
 

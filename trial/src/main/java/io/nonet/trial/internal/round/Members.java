@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
-
 import java.util.List;
 
 /** Tells which groups are members of one thing, such as the servers of one etcd. */
@@ -42,6 +41,7 @@ public record Members(List<Group> all) {
 
     /** Whether its instances know others of their kind, from which one that starts empty may get its data. */
     public boolean hasPeers(Group group) {
-        return (group.count() > 1 && group.looksUp(group)) || beside(group).stream().anyMatch(group::looksUp);
+        return (group.count() > 1 && group.looksUp(group))
+                || beside(group).stream().anyMatch(group::looksUp);
     }
 }

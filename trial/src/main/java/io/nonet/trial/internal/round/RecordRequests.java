@@ -1,13 +1,12 @@
 package io.nonet.trial.internal.round;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import io.nonet.scenarios.workload.JobFileException;
-import java.util.regex.Pattern;
 import io.nonet.scenarios.trial.ServiceRequest;
-
-import java.util.regex.MatchResult;
+import io.nonet.scenarios.workload.JobFileException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The user's requests that write a numbered record to a service, and read it.

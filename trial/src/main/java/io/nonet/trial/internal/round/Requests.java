@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.relay.Relay;
-
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;

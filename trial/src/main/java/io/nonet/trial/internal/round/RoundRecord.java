@@ -81,7 +81,9 @@ public record RoundRecord(
     public boolean isSingle(Group group) {
         return group.count() == 1
                 && (group.services().isEmpty()
-                        || group.services().stream().anyMatch(service -> instances(service.name()) == 1 && !members().isAddress(service)));
+                        || group.services().stream()
+                                .anyMatch(service -> instances(service.name()) == 1
+                                        && !members().isAddress(service)));
     }
 
     /** The user's limits. A single instance that a bad release has replaced may be down for any time, unless they name one. */

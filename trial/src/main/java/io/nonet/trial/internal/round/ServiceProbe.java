@@ -252,8 +252,8 @@ public record ServiceProbe(
     /** For each service that can be asked what its best check does. */
     public static List<ServiceProbe> ofChecks(List<Group> groups) {
         Map<Lookup, List<ServiceBlock>> byName = groups.stream()
-                .flatMap(group -> group.services().stream()
-                        .filter(service -> canAsk(service) || isOnlyByIndex(group, service)))
+                .flatMap(group ->
+                        group.services().stream().filter(service -> canAsk(service) || isOnlyByIndex(group, service)))
                 .collect(Collectors.groupingBy(
                         service -> new Lookup(service.name(), service.isInNomad()),
                         LinkedHashMap::new,

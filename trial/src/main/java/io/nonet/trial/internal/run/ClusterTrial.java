@@ -84,8 +84,7 @@ final class ClusterTrial {
         try {
             cluster.timeline().keepSecret(request.secrets().get());
             // A service may repeat a body in its answer, which the run records.
-            cluster.timeline()
-                    .keepSecret(SecretValues.toHide(request.bodies()));
+            cluster.timeline().keepSecret(SecretValues.toHide(request.bodies()));
             ParsedJobs parsed = parser.apply(cluster);
             List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
                     .filter(job -> !isLeftOut(job))

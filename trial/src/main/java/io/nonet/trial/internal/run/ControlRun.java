@@ -154,7 +154,8 @@ public final class ControlRun {
                         details.notChecked(),
                         findings,
                         details.singles(),
-                        details.conditions(), doubt.isPresent() ? List.of() : details.claims())));
+                        details.conditions(),
+                        doubt.isPresent() ? List.of() : details.claims())));
     }
 
     /** The same for a job that did not start. */

@@ -241,6 +241,8 @@ final class ResultLog {
                                         .distinct()
                                         .toList(),
                                 own.findings(),
-                                own.singles(), conditions, own.claims())));
+                                own.singles(),
+                                conditions,
+                                own.claims())));
     }
 }

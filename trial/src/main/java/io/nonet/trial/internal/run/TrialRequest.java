@@ -1,11 +1,5 @@
 package io.nonet.trial.internal.run;
 
-import io.nonet.trial.internal.round.Group;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.nonet.trial.internal.round.RecordRequests;
-import io.nonet.trial.internal.round.ServiceProbe;
-
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.observe.Redaction;
@@ -16,12 +10,17 @@ import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RecordRequests;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -69,7 +68,8 @@ public record TrialRequest(
                 releases ? oldFiles : List.of(),
                 foundInFolder,
                 releases ? some.withRelease() : some,
-                requests, records,
+                requests,
+                records,
                 service,
                 check,
                 through,
@@ -123,7 +123,8 @@ public record TrialRequest(
                     .findFirst()
                     .orElse(meant);
             if (byProbe.put(probe, both) != null) {
-                throw new JobFileException("--records: expected once for each service, found twice for " + probe.service());
+                throw new JobFileException(
+                        "--records: expected once for each service, found twice for " + probe.service());
             }
         }
         return byProbe;
@@ -151,7 +152,7 @@ public record TrialRequest(
                                 check.map(any -> "--check"),
                                 requests.stream().findAny().map(any -> "--request"),
                                 records.stream().findAny().map(any -> "--records"),
-through.map(any -> "--through"))
+                                through.map(any -> "--through"))
                         .flatMap(Optional::stream)
                         .toList();
     }
@@ -284,11 +285,13 @@ through.map(any -> "--through"))
                     oldFiles,
                     foundInFolder,
                     oldFiles.isEmpty() ? selection : selection.withRelease(),
-                    requests, records,
+                    requests,
+                    records,
                     service,
                     check,
                     through,
-                    new Limits(requestTimeout.orElse(Limits.DEFAULT.requestTimeout()), hold, maxOutage, caches, retries),
+                    new Limits(
+                            requestTimeout.orElse(Limits.DEFAULT.requestTimeout()), hold, maxOutage, caches, retries),
                     requestTimeout.isPresent(),
                     Hidden.of(secrets),
                     seed,

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
  * errors are Nonet's own words, have no cause, and hold no secret.
  */
 public final class Database implements Store {
-    private static final List<Protocol> PROTOCOLS = List.of(new PostgreSql(), new MySql(), new Redis(), new Amqp(), new Etcd(), new JetStream());
+    private static final List<Protocol> PROTOCOLS =
+            List.of(new PostgreSql(), new MySql(), new Redis(), new Amqp(), new Etcd(), new JetStream());
     /** Between two looks at the tasks while logins are refused. A look runs commands on the client. */
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
@@ -59,12 +60,7 @@ public final class Database implements Store {
     private record Setup(Optional<Weakness> weakness, boolean looksLikeACache) {}
 
     private Database(
-            Protocol protocol,
-            String task,
-            Duration timeout,
-            Protocol.Records records,
-            Logins logins,
-            Setup setup) {
+            Protocol protocol, String task, Duration timeout, Protocol.Records records, Logins logins, Setup setup) {
         this.protocol = protocol;
         this.task = task;
         this.timeout = timeout;
@@ -167,7 +163,9 @@ public final class Database implements Store {
                 .findFirst()
                 .orElseGet(() -> refusal(logins));
         return new Refused(
-                protocol.name(), words, failures.stream().anyMatch(failure -> failure.kind() == Failure.Kind.READ_ONLY));
+                protocol.name(),
+                words,
+                failures.stream().anyMatch(failure -> failure.kind() == Failure.Kind.READ_ONLY));
     }
 
     private static String refusal(List<Login> logins) {

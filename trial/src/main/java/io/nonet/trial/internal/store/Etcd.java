@@ -1,13 +1,12 @@
 package io.nonet.trial.internal.store;
 
-import io.nonet.client.consul.Session;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.consul.Session;
 import java.io.IOException;
 import java.net.Proxy;
 import java.security.GeneralSecurityException;
@@ -231,7 +230,8 @@ final class Etcd implements Protocol {
 
         @Override
         public boolean leads() throws IOException {
-            JsonNode status = call("/v3/maintenance/status", JSON.createObjectNode()).require();
+            JsonNode status =
+                    call("/v3/maintenance/status", JSON.createObjectNode()).require();
             return status.has("leader") && status.path("leader").equals(status.at("/header/member_id"));
         }
 
@@ -253,9 +253,8 @@ final class Etcd implements Protocol {
         }
 
         private Answer post(String path, ObjectNode body) throws IOException {
-            Request.Builder request = new Request.Builder()
-                    .url(url + path)
-                    .post(RequestBody.create(body.toString(), JSON_TYPE));
+            Request.Builder request =
+                    new Request.Builder().url(url + path).post(RequestBody.create(body.toString(), JSON_TYPE));
             return send(token.isEmpty() ? request : request.header("Authorization", token));
         }
 

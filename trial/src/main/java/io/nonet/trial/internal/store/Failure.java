@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.store;
 
 import io.nonet.trial.internal.round.Requests;
-
 import java.io.IOException;
 import java.io.Serial;
 

@@ -1,12 +1,11 @@
 package io.nonet.trial.internal.store;
 
-import io.nonet.client.consul.Session;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.consul.Session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -75,7 +74,8 @@ final class JetStream implements Protocol {
         @Override
         public void write(long number) throws IOException {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                // Asks first: a message without a stream gets no answer at all if a client of the job listens to every subject.
+                // Asks first: a message without a stream gets no answer at all if a client of the job listens to every
+                // subject.
                 if (!hasSeenStream && isMissing()) {
                     create(stream, replicas);
                 }

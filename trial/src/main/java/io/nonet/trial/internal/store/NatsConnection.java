@@ -50,7 +50,8 @@ final class NatsConnection {
     private void logIn(Login login) throws IOException {
         boolean isSilent = isSilent();
         if (isSilent) {
-            // The port for monitoring waits for a line of HTTP, and refuses this one. A client port that is merely slow takes it as
+            // The port for monitoring waits for a line of HTTP, and refuses this one. A client port that is merely slow
+            // takes it as
             // the start of the command, and the line break as white space before the JSON.
             send("CONNECT \n");
         }

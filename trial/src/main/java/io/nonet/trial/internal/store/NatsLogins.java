@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** Finds the logins for clients in the command line of a NATS server and in its files. It skips what it does not understand. */
 final class NatsLogins {
     /** Their passwords are for other ports. */
-    private static final Set<String> OTHER_PORTS = Set.of("cluster", "gateway", "leaf", "leafnodes", "websocket", "mqtt");
+    private static final Set<String> OTHER_PORTS =
+            Set.of("cluster", "gateway", "leaf", "leafnodes", "websocket", "mqtt");
 
     private static final int MAX_FILES = 20;
     private static final Pattern GAP = Pattern.compile("(?:[\\s,;]++|(?:#|//)[^\\n]*+)*+");
@@ -63,7 +64,8 @@ final class NatsLogins {
                 .forEach(search::inFile);
         // A file may have only the hashes of these.
         task.setting("NATS_USER", "NATS_USERNAME")
-                .ifPresent(user -> search.add(user, task.setting("NATS_PASSWORD").orElse("")));
+                .ifPresent(
+                        user -> search.add(user, task.setting("NATS_PASSWORD").orElse("")));
         task.setting("NATS_TOKEN").ifPresent(token -> search.add("", token));
         List<Login> logins = new ArrayList<>(search.found);
         logins.add(new Login("", "", ""));
@@ -88,7 +90,9 @@ final class NatsLogins {
             Block block = blocks.element();
             String key = block.isList()
                     ? ""
-                    : take(rest, KEY).map(name -> name.group(1).replaceAll("[\"']", "")).orElse("");
+                    : take(rest, KEY)
+                            .map(name -> name.group(1).replaceAll("[\"']", ""))
+                            .orElse("");
             Optional<String> value = take(rest, VALUE).map(this::value);
             if (value.isEmpty()) {
                 take(rest, ANY).ifPresent(sign -> atSign(sign.group(), key));
@@ -115,12 +119,15 @@ final class NatsLogins {
             boolean isForOthers = blocks.size() == 1 && OTHER_PORTS.contains(key.toLowerCase(Locale.ROOT));
             // A file may be JSON, whose outer braces are no block.
             if (blocks.size() > 1 || !key.isEmpty()) {
-                blocks.push(new Block(sign.equals("["), blocks.element().isForClients() && !isForOthers, new HashMap<>()));
+                blocks.push(
+                        new Block(sign.equals("["), blocks.element().isForClients() && !isForOthers, new HashMap<>()));
             }
         } else if ((sign.equals("}") || sign.equals("]")) && blocks.size() > 1) {
             Block block = blocks.pop();
             if (block.isForClients()) {
-                block.get("user", "username").ifPresent(user -> add(user, block.get("password", "pass").orElse("")));
+                block.get("user", "username")
+                        .ifPresent(
+                                user -> add(user, block.get("password", "pass").orElse("")));
                 block.get("token").ifPresent(token -> add("", token));
             }
         }
@@ -129,7 +136,8 @@ final class NatsLogins {
     /** Only a word without quotes can be a variable: of an enclosing block, or else of the task. */
     private String value(MatchResult value) {
         if (value.group(1) != null) {
-            return ESCAPE.matcher(value.group(1)).replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
+            return ESCAPE.matcher(value.group(1))
+                    .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
         }
         if (value.group(2) != null) {
             return value.group(2);

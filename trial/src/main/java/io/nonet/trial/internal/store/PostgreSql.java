@@ -47,7 +47,8 @@ final class PostgreSql implements Protocol {
                         "POSTGRESQL_ADMIN_PASSWORD",
                         "PGPASSWORD")
                 .ifPresent(admin -> logins.add(new Login("postgres", admin, database.orElse("postgres"))));
-        // A server may offer TLS and allow only "hostnossl". The driver would connect again for that, which a wire forbids.
+        // A server may offer TLS and allow only "hostnossl". The driver would connect again for that, which a wire
+        // forbids.
         return Stream.concat(logins.stream(), logins.stream().map(login -> login.with(Login.Tls.NEVER)))
                 .distinct()
                 .toList();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Set;
 
-
 /** Something that keeps numbered records, in one instance or several. Thread-safe. The messages of its errors may be shown. */
 public interface Store {
     /** The number of the record that was written when the store was opened. Whoever has it is this store, or a copy. */

@@ -75,7 +75,8 @@ final class Words {
         for (String key : keys) {
             node = node.flatMap(parent -> below(parent, key));
         }
-        return node.orElse(null) instanceof ScalarNode value && !value.getValue().isEmpty()
+        return node.orElse(null) instanceof ScalarNode value
+                        && !value.getValue().isEmpty()
                 ? Optional.of(value.getValue())
                 : Optional.empty();
     }

@@ -1,9 +1,5 @@
 package io.nonet.trial.internal.traffic;
 
-import java.io.IOException;
-import io.nonet.trial.internal.store.Ledger;
-import io.nonet.trial.internal.round.RecordRequests;
-
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Cluster;
@@ -24,10 +20,12 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.round.Writes;
+import io.nonet.trial.internal.store.Ledger;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -225,13 +223,16 @@ public final class Clients implements AutoCloseable {
                     }
                 })
                 .ifPresent(why -> {
-                    throw new InconclusiveException(
-                            "Your records fail before any disturbance. Service " + asked.service() + ", " + requests + ": " + why + ".");
+                    throw new InconclusiveException("Your records fail before any disturbance. Service "
+                            + asked.service() + ", " + requests + ": " + why + ".");
                 });
         Ledger ledger = new Ledger(records);
         WriteClient writer = new WriteClient(ledger, Target::socketAddress, listed, cluster.timeline()::nanos);
         // Each record costs a read at each instance after each disturbance.
-        start(new StoreService(asked.writingOverHttp(), "", ledger, Optional.of(writer), Target::socketAddress, listed), 1);
+        start(
+                new StoreService(
+                        asked.writingOverHttp(), "", ledger, Optional.of(writer), Target::socketAddress, listed),
+                1);
     }
 
     private void start(StoreService store, int clients) {
@@ -294,7 +295,10 @@ public final class Clients implements AutoCloseable {
                                     .map(own -> own.since(begin))
                                     .orElse(List.of()),
                             Optional.ofNullable(withRecords.get(probe))
-                                    .map(store -> store.readBack(cluster.timeline(), jobs.instances(probe.service()), !failing.containsKey(probe))),
+                                    .map(store -> store.readBack(
+                                            cluster.timeline(),
+                                            jobs.instances(probe.service()),
+                                            !failing.containsKey(probe))),
                             Optional.ofNullable(stores.refused.get(probe)),
                             senders.get(probe) instanceof PacedSender);
                 })

@@ -1,29 +1,30 @@
 package io.nonet.trial.internal.traffic;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.HashSet;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import io.nonet.trial.internal.round.RecordRequests;
-import io.nonet.scenarios.trial.ServiceRequest;
-import io.nonet.client.consul.Session;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.UnaryOperator;
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.nonet.client.consul.Session;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.ServiceProbe.Call;
 import io.nonet.trial.internal.store.Store;
 import io.nonet.trial.internal.traffic.ProbeClient.BadAnswer;
-import okhttp3.Response;
-import okhttp3.HttpUrl;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import okhttp3.HttpUrl;
+import okhttp3.Response;
 
 /** Any HTTP service as a store, by the user's requests. Its addresses are those on the cluster's network. */
 final class HttpRecords implements Store {
@@ -136,7 +137,10 @@ final class HttpRecords implements Store {
                     throw new BadAnswer(Integer.toString(response.code()));
                 }
                 ServiceRequest read = requests.read();
-                for (MatchResult placeholder : RecordRequests.FROM_ANSWER.matcher(read.path() + read.body()).results().toList()) {
+                for (MatchResult placeholder : RecordRequests.FROM_ANSWER
+                        .matcher(read.path() + read.body())
+                        .results()
+                        .toList()) {
                     String name = part(placeholder, response, body);
                     if (name.isEmpty() || name.length() > LONGEST_NAME) {
                         throw new BadAnswer("the answer has no " + placeholder.group() + " that names the record");
@@ -157,7 +161,8 @@ final class HttpRecords implements Store {
             for (long number : wanted) {
                 ServiceRequest read = requireNonNull(reads.get(number));
                 Optional<String> answer = requests.readsAll() ? all : answer(read);
-                if (answer.isPresent() && (needsNumber ? has(answer.get(), number) : Objects.equals(named.get(read), number))) {
+                if (answer.isPresent()
+                        && (needsNumber ? has(answer.get(), number) : Objects.equals(named.get(read), number))) {
                     found.add(number);
                 }
             }

@@ -1,6 +1,5 @@
 package io.nonet.trial.internal.traffic;
 
-
 /**
  * The member of a replicated store that takes the writes.
  *

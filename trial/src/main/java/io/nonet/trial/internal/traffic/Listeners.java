@@ -1,6 +1,16 @@
-package x;
+package io.nonet.trial.internal.traffic;
 
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.store.RunningTask;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Tells which programs of one instance listen on a port of its group.
@@ -36,7 +46,9 @@ record Listeners(Cluster cluster, RunningJob job, Group group, Allocation alloca
         return group.block().ports().stream()
                 .map(PortBlock::label)
                 .filter(label -> outside.containsKey(label)
-                        && port(task, label, outside).filter(task.ports()::contains).isPresent())
+                        && port(task, label, outside)
+                                .filter(task.ports()::contains)
+                                .isPresent())
                 .toList();
     }
 
@@ -53,6 +65,7 @@ record Listeners(Cluster cluster, RunningJob job, Group group, Allocation alloca
 
     private boolean isIsolated(RunningTask task) {
         return group.block().tasks().stream()
-                .anyMatch(block -> block.name().equals(task.name()) && group.block().isolates(block));
+                .anyMatch(block ->
+                        block.name().equals(task.name()) && group.block().isolates(block));
     }
 }

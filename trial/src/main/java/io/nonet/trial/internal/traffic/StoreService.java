@@ -1,28 +1,28 @@
 package io.nonet.trial.internal.traffic;
 
+import static java.util.Objects.requireNonNullElse;
+
+import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
-import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Deque;
-import java.time.Duration;
-import java.util.function.Function;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.nonet.trial.internal.store.Ledger;
-import java.util.function.LongSupplier;
-import java.util.Optional;
+import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
-import java.util.function.Supplier;
-import io.nonet.observe.Timeline;
-import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Writes;
-import static java.util.Objects.requireNonNullElse;
-
-import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.trial.internal.store.Database;
+import io.nonet.trial.internal.store.Ledger;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** A service at which the records of a ledger can be read: the one that takes them, or a replica. */
 final class StoreService {
@@ -78,7 +78,8 @@ final class StoreService {
         return start -> next.get()
                 .map(target -> {
                     Optional<String> error = logIn(target);
-                    return new Answered(target.toString(), start, Duration.ofNanos(nanos.getAsLong() - start), "", error);
+                    return new Answered(
+                            target.toString(), start, Duration.ofNanos(nanos.getAsLong() - start), "", error);
                 })
                 .orElseGet(() -> Requests.withoutInstance(start));
     }

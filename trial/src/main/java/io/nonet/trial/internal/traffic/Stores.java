@@ -1,36 +1,36 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.client.nomad.Allocation;
-import io.nonet.client.ClientException;
-import io.nonet.cluster.Cluster;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import io.nonet.jobs.internal.relay.Dialer;
-import java.time.Duration;
-import java.util.function.Function;
-import io.nonet.trial.internal.round.Group;
-import java.util.HashMap;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.nonet.trial.internal.store.Ledger;
-import java.util.LinkedHashMap;
-import io.nonet.cluster.MachineException;
-import java.util.Map;
-import java.util.Optional;
-import io.nonet.trial.internal.store.RunningTask;
-import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.trial.internal.round.ServiceProbe;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import io.nonet.trial.internal.jobs.TrialJobs;
-import io.nonet.trial.internal.jobs.Waits;
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.trial.internal.store.Store;
-import io.nonet.trial.internal.store.Database;
+import io.nonet.client.ClientException;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.discovery.Instance;
+import io.nonet.jobs.internal.relay.Dialer;
+import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.store.Database;
+import io.nonet.trial.internal.store.Ledger;
+import io.nonet.trial.internal.store.RunningTask;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the databases and brokers among the services, and logs in to them. It writes only to a port that a server of the trial's own
@@ -74,23 +74,36 @@ final class Stores implements AutoCloseable {
     void find(Collection<ServiceProbe> probes, Duration timeout) {
         Map<String, ServiceProbe> byService = new LinkedHashMap<>();
         probes.stream()
-                .filter(probe -> groups(probe).noneMatch(group -> jobs.of(group).substitutes.standIns()))
+                .filter(probe -> groups(probe)
+                        .noneMatch(group -> jobs.of(group).substitutes.standIns()))
                 .forEach(probe -> byService.putIfAbsent(probe.service(), probe));
-        settle("Nonet knows which services are databases or brokers", TO_LOG_IN, byService.values(), probe -> tryToLogIn(probe, timeout))
+        settle(
+                        "Nonet knows which services are databases or brokers",
+                        TO_LOG_IN,
+                        byService.values(),
+                        probe -> tryToLogIn(probe, timeout))
                 .forEach((probe, why) -> refused.put(
-                        probe, "its group runs a server that Nonet knows, but its port does not answer like one (" + why + ")"));
+                        probe,
+                        "its group runs a server that Nonet knows, but its port does not answer like one (" + why
+                                + ")"));
         besideAServer.stream()
-                .filter(probe -> groups(probe).noneMatch(group -> found.keySet().stream().anyMatch(other -> other.reaches(group))))
-                .forEach(probe -> refused.put(probe, "another program has its port, and the server beside that has no port of the group"));
+                .filter(probe -> groups(probe)
+                        .noneMatch(group -> found.keySet().stream().anyMatch(other -> other.reaches(group))))
+                .forEach(probe -> refused.put(
+                        probe, "another program has its port, and the server beside that has no port of the group"));
         settle("the replicas have a first record", TO_REPLICATE, readOnly.keySet(), this::findPrimary)
                 .keySet()
                 .forEach(probe -> refused.put(
-                        probe, "it speaks " + readOnly.get(probe) + ", but is read-only, and copies no server of these jobs"));
+                        probe,
+                        "it speaks " + readOnly.get(probe) + ", but is read-only, and copies no server of these jobs"));
     }
 
     /** Makes attempts until each probe is settled. Returns the last reason of each that is not. */
     private Map<ServiceProbe, String> settle(
-            String what, Duration limit, Collection<ServiceProbe> probes, Function<ServiceProbe, Optional<String>> attempt) {
+            String what,
+            Duration limit,
+            Collection<ServiceProbe> probes,
+            Function<ServiceProbe, Optional<String>> attempt) {
         Map<ServiceProbe, String> open = new LinkedHashMap<>();
         probes.forEach(probe -> open.put(probe, "Nonet could not look at it"));
         if (!open.isEmpty()) {
@@ -177,11 +190,13 @@ final class Stores implements AutoCloseable {
     private List<RunningTask> serversOf(ServiceProbe probe, Group group, List<RunningTask> tasks) {
         String port = probe.registrations().get(0).port();
         return tasks.stream()
-                .filter(task -> Database.isIn(task, probe.isRequest() && probe.call().port().isEmpty()))
+                .filter(task -> Database.isIn(
+                        task, probe.isRequest() && probe.call().port().isEmpty()))
                 .filter(task -> servers.entrySet().stream()
-                        .noneMatch(known -> !known.getKey().registrations().get(0).port().equals(port)
-                                && known.getKey().reaches(group)
-                                && known.getValue().equals(task.name())))
+                        .noneMatch(known ->
+                                !known.getKey().registrations().get(0).port().equals(port)
+                                        && known.getKey().reaches(group)
+                                        && known.getValue().equals(task.name())))
                 .toList();
     }
 
@@ -190,7 +205,8 @@ final class Stores implements AutoCloseable {
      *
      * @param port a label on which the server itself listens; empty for the service's own
      */
-    private Optional<StoreService> open(ServiceProbe probe, String port, String task, Duration timeout) throws IOException {
+    private Optional<StoreService> open(ServiceProbe probe, String port, String task, Duration timeout)
+            throws IOException {
         Supplier<List<Target>> listed = targets.listed(probe, () -> served(probe, port), port);
         Function<Target, InetSocketAddress> way = way(port.isEmpty() ? probe : probe.direct());
         Supplier<List<RunningTask>> tasks = () -> listeners(probe, port).stream()
@@ -211,7 +227,8 @@ final class Stores implements AutoCloseable {
                     WriteClient client = new WriteClient(ledger, way, listed, cluster.timeline()::nanos);
                     client.findWriters(jobs.instances(probe.service()));
                     ServiceProbe writing = probe.writing(database.get().protocol());
-                    store = Optional.of(new StoreService(writing, database.get().task(), ledger, Optional.of(client), way, listed));
+                    store = Optional.of(
+                            new StoreService(writing, database.get().task(), ledger, Optional.of(client), way, listed));
                 }
                 break;
             } catch (Database.Refused e) {
@@ -230,7 +247,8 @@ final class Stores implements AutoCloseable {
      * A proxy may lead to anybody's database. So the records go to a port of the server itself, and the proxy counts as a replica if it
      * shows them. If it does not, the service is not that server's.
      */
-    private void openPastProxy(ServiceProbe probe, Listeners listeners, RunningTask server, Duration timeout) throws IOException {
+    private void openPastProxy(ServiceProbe probe, Listeners listeners, RunningTask server, Duration timeout)
+            throws IOException {
         List<String> labels = listeners.labelsOf(server);
         if (labels.isEmpty()) {
             besideAServer.add(probe);
@@ -250,7 +268,8 @@ final class Stores implements AutoCloseable {
      * at once.
      */
     private List<Instance> served(ServiceProbe probe, String port) {
-        boolean hasOneVersion = jobs.all.stream().allMatch(job -> jobs.otherVersion(job).isEmpty());
+        boolean hasOneVersion =
+                jobs.all.stream().allMatch(job -> jobs.otherVersion(job).isEmpty());
         return instances(probe).stream()
                 .filter(one -> hasOneVersion || isServed(probe, port, one.allocation()))
                 .toList();
@@ -316,10 +335,12 @@ final class Stores implements AutoCloseable {
     Optional<Leader> leaderIn(Group group) {
         for (StoreService store : found.values()) {
             if (store.probe.reaches(group)) {
-                Optional<Leader> leader = store.writer.flatMap(WriteClient::leader).flatMap(target -> instances(store.probe).stream()
-                        .filter(one -> one.address().equals(target.address()) && one.port() == target.port())
-                        .findFirst()
-                        .map(one -> new Leader(one.allocation(), store.task())));
+                Optional<Leader> leader = store.writer
+                        .flatMap(WriteClient::leader)
+                        .flatMap(target -> instances(store.probe).stream()
+                                .filter(one -> one.address().equals(target.address()) && one.port() == target.port())
+                                .findFirst()
+                                .map(one -> new Leader(one.allocation(), store.task())));
                 if (leader.isPresent()) {
                     return leader;
                 }

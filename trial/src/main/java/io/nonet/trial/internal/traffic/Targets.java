@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.traffic;
 
-import java.util.stream.IntStream;
-
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
@@ -22,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds the healthy instances of the jobs' services, as a client does. */
 final class Targets {

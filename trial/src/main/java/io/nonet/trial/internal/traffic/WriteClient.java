@@ -1,23 +1,23 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.scenarios.workload.Answered;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.function.Function;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.nonet.trial.internal.store.Ledger;
-import java.util.function.LongSupplier;
-import java.util.Optional;
-import io.nonet.trial.internal.round.Requests;
-import java.util.Set;
-import java.util.function.Supplier;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.store.Ledger;
 import io.nonet.trial.internal.store.Store;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Writes the records of a {@link Ledger}, each on a new connection. Where all instances take writes, it asks one after the other. Else it
@@ -71,7 +71,9 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
 
     /** The instance that takes the writes, or to which the others pass them on; empty if there is none, or nobody can tell. */
     Optional<Target> leader() {
-        return hasOneWriter ? lastWriter : listed.get().stream().filter(this::leads).findFirst();
+        return hasOneWriter
+                ? lastWriter
+                : listed.get().stream().filter(this::leads).findFirst();
     }
 
     private boolean leads(Target target) {

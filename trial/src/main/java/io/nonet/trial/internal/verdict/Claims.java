@@ -1,27 +1,27 @@
 package io.nonet.trial.internal.verdict;
 
-import java.util.stream.Collectors;
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.nonet.trial.internal.round.Phrases;
 import java.util.function.Predicate;
-import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.trial.internal.round.ServiceProbe;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
-
-import io.nonet.observe.Observation.JobTried.Claim;
-import io.nonet.trial.internal.round.RoundRecord.Traffic;
-import java.util.List;
 
 /**
  * Says what a round shows of one job: that it answers, keeps its data, and does its work. Each needs evidence of its own. A job makes a
@@ -43,7 +43,9 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
     };
 
     List<Claim> all() {
-        return Stream.of(answers(), keepsData(), doesWork()).flatMap(Optional::stream).toList();
+        return Stream.of(answers(), keepsData(), doesWork())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<Claim> answers() {
@@ -65,11 +67,15 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
                         ? new Claim(
                                 Claim.ANSWERS,
                                 Claim.NOT_SHOWN,
-                                "No request asked service " + Phrases.some(services) + " for an answer. Give it a --request.")
+                                "No request asked service " + Phrases.some(services)
+                                        + " for an answer. Give it a --request.")
                         : new Claim(
                                 Claim.ANSWERS,
                                 Claim.SHOWN,
-                                "It answered " + Phrases.some(answered.stream().map(ServiceProbe::toString).toList()) + ".")));
+                                "It answered "
+                                        + Phrases.some(answered.stream()
+                                                .map(ServiceProbe::toString)
+                                                .toList()) + ".")));
     }
 
     private Optional<Claim> keepsData() {
@@ -92,14 +98,17 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
             return Optional.of(new Claim(
                     Claim.KEEPS_DATA,
                     Claim.NOT_SHOWN,
-                    "Nothing shows that " + Phrases.some(open) + " still has what it was given. Test that with --records."));
+                    "Nothing shows that " + Phrases.some(open)
+                            + " still has what it was given. Test that with --records."));
         }
         String records = findings.stream()
                 .filter(FindingType.WRITES::matches)
                 .map(Finding::text)
                 .collect(Collectors.joining(" "));
         return Optional.of(new Claim(
-                Claim.KEEPS_DATA, Claim.SHOWN, records.isEmpty() ? "Its processes went on with the files that it had." : records));
+                Claim.KEEPS_DATA,
+                Claim.SHOWN,
+                records.isEmpty() ? "Its processes went on with the files that it had." : records));
     }
 
     private Optional<Claim> doesWork() {
@@ -113,7 +122,9 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
         return groups().filter(group -> group.services().isEmpty())
                 .findFirst()
                 .map(group -> new Claim(
-                        Claim.DOES_WORK, Claim.NOT_SHOWN, "Nothing looked at the work of " + group + ". Give it a --check."));
+                        Claim.DOES_WORK,
+                        Claim.NOT_SHOWN,
+                        "Nothing looked at the work of " + group + ". Give it a --check."));
     }
 
     private Optional<Claim> failed(String id, Predicate<Finding> which) {

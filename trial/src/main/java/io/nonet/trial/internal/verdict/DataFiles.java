@@ -1,7 +1,5 @@
 package io.nonet.trial.internal.verdict;
 
-import java.util.stream.Collectors;
-
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
@@ -9,7 +7,9 @@ import io.nonet.trial.internal.round.Disk.Sign;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which files of an instance are data: by what its tasks do with them, then by their content and place, and last by their names. */

@@ -159,8 +159,8 @@ public record DataLoss(List<Outcome> outcomes, Map<String, Place> unseen) {
             case CHECK_PASSED -> type.excused(text + ". Your check passed nevertheless.", Optional.empty());
             case RECORDS_ARE_THERE -> type.excused(text + ". Your records were there nevertheless.", Optional.empty());
             case HAS_PEERS ->
-                FindingType.NOT_SHOWN.finding(
-                        text + ". Nonet cannot tell whether its peers gave that back; show it with --records or --check.");
+                FindingType.NOT_SHOWN.finding(text
+                        + ". Nonet cannot tell whether its peers gave that back; show it with --records or --check.");
         };
     }
 

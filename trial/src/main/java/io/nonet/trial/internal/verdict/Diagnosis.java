@@ -1,9 +1,8 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.observe.Observation.JobTried.Finding;
-
 import io.nonet.client.nomad.Allocation;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.advice.JobAdvice.Symptoms;
@@ -118,7 +117,8 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         // More instances would be on the same host.
         boolean isPinned = seen.pinnedTo().isPresent() && round.impact().has(Trait.TAKES_CLIENT_AWAY);
         // Its peers do not answer in place of a writer that is no longer listed.
-        boolean hasOneWriter = traffic().stream().anyMatch(some -> round.answering(some) < round.instances(some.probe()));
+        boolean hasOneWriter =
+                traffic().stream().anyMatch(some -> round.answering(some) < round.instances(some.probe()));
         Optional<Advice> longerDelay = cutOff().stream()
                 .max(Comparator.comparing(SlowAnswers::answer))
                 .map(slow -> slow.longerDelay(seen.group()));
@@ -127,8 +127,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                         all.stream()
                                 .filter(change -> longerDelay.isEmpty()
                                         || !change.stanza().equals("shutdown_delay"))
-                                                                .filter(change -> !hasOneWriter || !change.stanza().equals("shutdown_delay"))
-                                .filter(change -> !isPinned || !Set.of("count", "spread").contains(change.stanza())))
+                                .filter(change ->
+                                        !hasOneWriter || !change.stanza().equals("shutdown_delay"))
+                                .filter(change ->
+                                        !isPinned || !Set.of("count", "spread").contains(change.stanza())))
                 .toList();
     }
 
@@ -151,8 +153,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         return traffic().stream()
                 .filter(some -> hasSuffered && round.impact().stopsInstances() && round.instances(some.probe()) > 1)
                 .flatMap(some -> SlowAnswers.of(some.requests()).stream())
-                .filter(slow -> slow.cutOff().isPresent()
-                        && !slow.isOutlastedBy(seen.group()))
+                .filter(slow -> slow.cutOff().isPresent() && !slow.isOutlastedBy(seen.group()))
                 .toList();
     }
 
@@ -176,8 +177,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     /** Whether all that was seen says that the group only answers questions: a twin of one that keeps data or works alone does harm. */
     boolean mayHaveTwin() {
         return traffic().stream().anyMatch(some -> some.probe().speaksHttp())
-                && traffic().stream()
-                        .noneMatch(some -> some.probe().asksForChanges())
+                && traffic().stream().noneMatch(some -> some.probe().asksForChanges())
                 && traffic().stream()
                         .allMatch(some ->
                                 some.writes().isEmpty() && some.noWrites().isEmpty())

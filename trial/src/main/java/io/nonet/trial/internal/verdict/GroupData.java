@@ -1,9 +1,5 @@
 package io.nonet.trial.internal.verdict;
 
-import java.util.ArrayList;
-
-import io.nonet.trial.internal.verdict.DataLoss.Evidence;
-import io.nonet.trial.internal.verdict.DataLoss.Fate;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -18,6 +14,9 @@ import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
+import io.nonet.trial.internal.verdict.DataLoss.Evidence;
+import io.nonet.trial.internal.verdict.DataLoss.Fate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,8 +80,8 @@ final class GroupData {
 
     /** Whether anything says that it has state, which is no cache. */
     boolean mayHaveState() {
-        boolean isAllCache = !group.services().isEmpty()
-                && group.services().stream().allMatch(service -> isCache(service.name()));
+        boolean isAllCache =
+                !group.services().isEmpty() && group.services().stream().allMatch(service -> isCache(service.name()));
         return !isAllCache
                 && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
                         || !unnamedVolumes().isEmpty()
@@ -120,8 +119,13 @@ final class GroupData {
             return Evidence.CHECK_PASSED;
         }
         // Records say nothing of what the user's other requests have written.
-        List<Traffic> ofUser = round.trafficOf(group).stream().filter(some -> some.probe().asksForChanges()).toList();
-        if (!ofUser.isEmpty() && ofUser.stream().allMatch(some -> some.writes().flatMap(Writes::areAllThere).orElse(false))) {
+        List<Traffic> ofUser = round.trafficOf(group).stream()
+                .filter(some -> some.probe().asksForChanges())
+                .toList();
+        if (!ofUser.isEmpty()
+                && ofUser.stream()
+                        .allMatch(some ->
+                                some.writes().flatMap(Writes::areAllThere).orElse(false))) {
             return Evidence.RECORDS_ARE_THERE;
         }
         return round.members().hasPeers(group) ? Evidence.HAS_PEERS : Evidence.NONE;
@@ -132,10 +136,16 @@ final class GroupData {
         List<Finding> findings = new ArrayList<>();
         written.forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some, writes))));
         findings.addAll(files.findings(group, evidence(checkPassed)));
-        if (mayHaveState() && isKept().isEmpty() && files.data().isEmpty() && !unnamedVolumes().isEmpty()) {
-            findings.add(FindingType.UNMOUNTED_VOLUME.finding("An image of " + group + " declares a volume at "
-                    + Phrases.some(unnamedVolumes()) + ", and the job mounts nothing there. Each new container starts"
-                    + " without what the last one kept in it. Mount a volume, or say with --cache that it may be lost."));
+        if (mayHaveState()
+                && isKept().isEmpty()
+                && files.data().isEmpty()
+                && !unnamedVolumes().isEmpty()) {
+            findings.add(
+                    FindingType.UNMOUNTED_VOLUME.finding(
+                            "An image of " + group + " declares a volume at "
+                                    + Phrases.some(unnamedVolumes())
+                                    + ", and the job mounts nothing there. Each new container starts"
+                                    + " without what the last one kept in it. Mount a volume, or say with --cache that it may be lost."));
         }
         return findings;
     }
@@ -157,7 +167,10 @@ final class GroupData {
             boolean wasAway = probe.call().protocol() == ServiceProbe.Protocol.WRITES
                     && !some.requests().failed().isEmpty();
             return FindingType.WRITES.finding(counts + "."
-                    + (wasAway ? " Nobody could write for " + Phrases.seconds(some.requests().silence()) + "." : ""));
+                    + (wasAway
+                            ? " Nobody could write for "
+                                    + Phrases.seconds(some.requests().silence()) + "."
+                            : ""));
         }
         String ifCache = writes.looksLikeACache()
                 ? " It is set up like a cache; if it is one, say so with --cache " + probe.service() + "."
@@ -169,7 +182,9 @@ final class GroupData {
     void explain(Causes causes) {
         boolean wasStopped = round.impact().stopsInstances();
         // A volume keeps no two instances alike, and a replica gets its records from its primary.
-        if ((!written.isEmpty() && written.stream().allMatch(some -> some.probe().call().protocol() == ServiceProbe.Protocol.LOGINS))
+        if ((!written.isEmpty()
+                        && written.stream()
+                                .allMatch(some -> some.probe().call().protocol() == ServiceProbe.Protocol.LOGINS))
                 || writes().anyMatch(one -> one.notEverywhere() > 0)) {
             return;
         }

@@ -1,14 +1,13 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.scenarios.workload.Answered;
-import java.time.Duration;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Limits;
-import java.util.Optional;
 import io.nonet.trial.internal.round.Requests;
-
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What one retry would have made of the failed requests of a probe. The next request to another instance stands for it, which is the same
@@ -33,7 +32,8 @@ final class Retry {
                         .dropWhile(next -> next.startNanos() < end)
                         .takeWhile(next -> next.startNanos() <= end + AT_ONCE.toNanos())
                         .filter(next -> !next.equals(failed))
-                        .filter(next -> requests.probe().through().isPresent() || !next.target().equals(failed.target()))
+                        .filter(next -> requests.probe().through().isPresent()
+                                || !next.target().equals(failed.target()))
                         .findFirst()
                         .filter(next -> !next.isFailure())
                         .isPresent();

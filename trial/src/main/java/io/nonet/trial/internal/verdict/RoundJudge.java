@@ -1,14 +1,12 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.observe.Observation.JobTried.Claim;
-import io.nonet.trial.internal.round.Writes;
-
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.image.ClientPulls;
 import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Observation.JobTried.Single;
@@ -32,6 +30,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Troubles;
+import io.nonet.trial.internal.round.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -238,7 +237,8 @@ public final class RoundJudge {
             return claims;
         }
         return claims.stream()
-                .map(claim -> new Claim(claim.id(), Claim.NOT_SHOWN, "In " + round.disturbance() + " the job may not be to blame."))
+                .map(claim -> new Claim(
+                        claim.id(), Claim.NOT_SHOWN, "In " + round.disturbance() + " the job may not be to blame."))
                 .toList();
     }
 
@@ -459,8 +459,10 @@ public final class RoundJudge {
                         limits,
                         request -> accepted.stream().anyMatch(down -> explains(down, request))
                                 || (limits.retries() && retry.hides(request))
-|| metAnElection(some, request)));
-        if (isReplicated(some) && limits.maxOutage().isEmpty() && some.requests().silence().compareTo(ELECTION) <= 0) {
+                                || metAnElection(some, request)));
+        if (isReplicated(some)
+                && limits.maxOutage().isEmpty()
+                && some.requests().silence().compareTo(ELECTION) <= 0) {
             found.removeIf(FindingType.OUTAGE::matches);
         }
         if (limits.retries() || found.stream().anyMatch(FindingType.FAILED_REQUESTS::matches)) {

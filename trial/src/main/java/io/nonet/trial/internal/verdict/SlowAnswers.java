@@ -1,16 +1,15 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.trial.internal.round.ServiceProbe;
-import io.nonet.trial.internal.advice.ShutdownDelay;
-
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -87,8 +86,8 @@ record SlowAnswers(Requests requests, Duration answer) {
     /** The cause of failures, if requests had been under way for a while. */
     Optional<Finding> cutOff() {
         long count = requests.failed().stream()
-                .filter(request -> request.latency().compareTo(Requests.SLOW.dividedBy(2)) > 0
-                        && !Requests.hasTimedOut(request))
+                .filter(request ->
+                        request.latency().compareTo(Requests.SLOW.dividedBy(2)) > 0 && !Requests.hasTimedOut(request))
                 .count();
         return Optional.of(FindingType.CUT_OFF.finding(
                         "%s of service %s broke off while under way. An answer takes %s, and the instance ended before that."

@@ -1,25 +1,25 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.scenarios.workload.Answered;
-import java.util.stream.Collectors;
-import java.time.Duration;
+import static java.util.Objects.requireNonNullElse;
+
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
-import java.time.Instant;
 import io.nonet.trial.internal.round.JobRecord;
-import java.util.Optional;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
-import java.util.Set;
 import io.nonet.trial.internal.round.Trait;
-import static java.util.Objects.requireNonNullElse;
-
 import io.nonet.trial.internal.verdict.TaskEvents.Happened;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The causes of a failed update that lie in how Nomad rolls a job out. No setting of the group helps against them. */
 record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
@@ -42,7 +42,8 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
         return Optional.of(Findings.at(
                 together.get(0).group().origin(),
                 FindingType.GROUPS_UPDATED_TOGETHER.finding("Nomad updated the groups "
-                        + Phrases.some(together.stream().map(one -> one.group().name()).toList())
+                        + Phrases.some(
+                                together.stream().map(one -> one.group().name()).toList())
                         + " at the same time, so they were down together. They share a service, but max_parallel"
                         + " counts only within a group.")));
     }
@@ -76,7 +77,8 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
             return Optional.empty();
         }
         return Optional.of(FindingType.OLD_VERSION_BROKEN.finding("The old instances of " + seen.group() + " failed "
-                + Phrases.count(errors.size(), "request") + " with " + errors.get(0).error().orElseThrow()
+                + Phrases.count(errors.size(), "request") + " with "
+                + errors.get(0).error().orElseThrow()
                 + " after the prestart task " + prestart.get().task() + " of their replacement had run."));
     }
 
@@ -86,7 +88,8 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
     }
 
     private boolean isOld(Happened one) {
-        return seen.before().stream().anyMatch(old -> old.id().equals(one.allocation().id()));
+        return seen.before().stream()
+                .anyMatch(old -> old.id().equals(one.allocation().id()));
     }
 
     /** Those that had answered before any new instance had started. */
@@ -117,6 +120,7 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
 
     private long nanos(Happened one) {
         Instant zero = round.timeZero().orElseThrow();
-        return Duration.between(zero, requireNonNullElse(one.event().time(), zero)).toNanos();
+        return Duration.between(zero, requireNonNullElse(one.event().time(), zero))
+                .toNanos();
     }
 }

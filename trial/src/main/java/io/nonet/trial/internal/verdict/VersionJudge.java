@@ -30,9 +30,7 @@ record VersionJudge(RoundRecord round, Replaced old) {
     private Stream<Finding> abruptStops() {
         return old.groups().stream()
                 .filter(group -> !group.delaysShutdown() && group.count() > 1)
-                .filter(group -> groupsNow()
-                        .anyMatch(own ->
-                                own.id().equals(group.id()) && own.delaysShutdown()))
+                .filter(group -> groupsNow().anyMatch(own -> own.id().equals(group.id()) && own.delaysShutdown()))
                 .filter(group -> round.trafficOf(group).stream()
                         .anyMatch(some -> !some.requests().failed().isEmpty()))
                 .map(

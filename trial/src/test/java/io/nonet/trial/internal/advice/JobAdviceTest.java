@@ -95,9 +95,11 @@ class JobAdviceTest {
         assertThat(JobAdvice.forSurvivor(
                         impact(Disturbance.DRAINED_CLIENT),
                         TestingGroups.of(job("'ShutdownDelay':1," + CHECKED), 2, NOMAD),
-                        2, List.of()))
+                        2,
+                        List.of()))
                 .isEmpty();
-        assertThat(JobAdvice.forSurvivor(impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2, List.of()))
+        assertThat(JobAdvice.forSurvivor(
+                        impact(Disturbance.LOST_CLIENT), TestingGroups.of(job(CHECKED), 2, NOMAD), 2, List.of()))
                 .isEmpty();
     }
 
@@ -112,8 +114,8 @@ class JobAdviceTest {
             SERVICE           | SERVICE                   | group "g" { shutdown_delay = "5s" task "web" { shutdown_delay = "5s" } }
             """)
     void aDelayGoesWhereItsServiceIs(String inGroup, String inTask, String lines) {
-        Group group = TestingGroups.group(
-                (inGroup + ",'Tasks':[{'Name':'web'," + inTask + "}]").replace("SERVICE", CHECKED));
+        Group group =
+                TestingGroups.group((inGroup + ",'Tasks':[{'Name':'web'," + inTask + "}]").replace("SERVICE", CHECKED));
         Symptoms symptoms =
                 new Symptoms(impact(Disturbance.DRAINED_CLIENT), 1, false, true, 2, false, Optional.empty(), true);
 

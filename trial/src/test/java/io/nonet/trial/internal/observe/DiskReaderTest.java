@@ -147,7 +147,8 @@ class DiskReaderTest {
                 now.files(),
                 now.cuts(),
                 Map.of(),
-                Set.of(), Set.of());
+                Set.of(),
+                Set.of());
         return DataLoss.of(new DiskRecord(
                 Map.of(ALLOCATION.id(), first),
                 List.of(new DiskRecord.Change(List.of(before), List.of(after))),

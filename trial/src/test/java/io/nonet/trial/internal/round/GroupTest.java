@@ -19,8 +19,8 @@ class GroupTest {
             'Update':{'AutoRevert':true,'ProgressDeadline':0}                                | 11 | 0
             """)
     void isWaitedForOnlyIfAnEarlyEndOfItsDeploymentWouldChangeTheVerdict(String fields, int maxOutage, int wait) {
-        Limits limits =
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(maxOutage)), Set.of(), false);
+        Limits limits = new Limits(
+                Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(maxOutage)), Set.of(), false);
 
         assertThat(TestingGroups.group(fields).timeToGiveUp(limits)).hasMinutes(wait);
     }

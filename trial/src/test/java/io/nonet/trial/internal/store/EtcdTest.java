@@ -62,10 +62,7 @@ class EtcdTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             --listen-client-urls=https://0.0.0.0:1,http://127.0.0.1:2 | ALWAYS
             --config-file=/e.yml                                      | ALWAYS
             --listen-client-urls=https://0.0.0.0:1,http://0.0.0.0:2   | IF_OFFERED
@@ -114,11 +111,7 @@ class EtcdTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             503 | {'code':14,'message':'etcdserver: no leader'}       | UNAVAILABLE
             429 | {'code':8,'message':'too many requests'}            | UNAVAILABLE
             429 | {'code':8,'message':'database space exceeded'}      | REJECTED

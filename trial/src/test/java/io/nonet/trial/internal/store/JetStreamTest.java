@@ -96,10 +96,7 @@ class JetStreamTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             INFO {"jetstream":true,"auth_required":true,"cluster":"c"}    | UNAVAILABLE
             INFO {"jetstream":true,"client_id":4,"leafnode_urls":["a:1"]} | UNAVAILABLE
             HTTP/1.1 400 Bad Request                                      | UNAVAILABLE
@@ -180,7 +177,8 @@ class JetStreamTest {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread thread = Wire.daemon(() -> server.serve(listener));
             thread.start();
-            Wire wire = new Wire(protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
+            Wire wire =
+                    new Wire(protocol, (InetSocketAddress) listener.getLocalSocketAddress(), Duration.ofSeconds(30));
             Protocol.Records records = new Protocol.Records(STREAM, instances);
             try {
                 return wire.call(work.apply(wire.call(() -> protocol.logIn(wire, login, records))));

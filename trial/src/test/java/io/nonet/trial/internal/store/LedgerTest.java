@@ -71,7 +71,9 @@ class LedgerTest {
         servers.at(OTHER).addAll(servers.at(ONE));
         servers.at(ONE).addAll(servers.at(OTHER));
         write(ledger, ONE, 5);
-        assertThat(reading.read(List.of(ONE, OTHER))).as("later writes do not count").isEqualTo(count(3, 0));
+        assertThat(reading.read(List.of(ONE, OTHER)))
+                .as("later writes do not count")
+                .isEqualTo(count(3, 0));
     }
 
     @Test
@@ -194,7 +196,8 @@ class LedgerTest {
             looks.incrementAndGet();
             return List.of(task);
         };
-        return Database.open(List.of(servers), Duration.ofHours(1), tasks, ONE, 2, Duration.ofMinutes(1)).map(Ledger::new);
+        return Database.open(List.of(servers), Duration.ofHours(1), tasks, ONE, 2, Duration.ofMinutes(1))
+                .map(Ledger::new);
     }
 
     private static int write(Ledger ledger, InetSocketAddress address, int records) throws IOException {

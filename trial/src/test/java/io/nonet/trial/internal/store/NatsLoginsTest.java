@@ -15,7 +15,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NatsLoginsTest {
     private static final Login NONE = new Login("", "", "");
     private static final List<String> PIECES = List.of(
-            "a", " ", "\n", "\"", "'", "\\", "\\x4", "$", "{", "}", "[", "]", "#", "//", ":", "=", ",", ";", "é", "user",
+            "a",
+            " ",
+            "\n",
+            "\"",
+            "'",
+            "\\",
+            "\\x4",
+            "$",
+            "{",
+            "}",
+            "[",
+            "]",
+            "#",
+            "//",
+            ":",
+            "=",
+            ",",
+            ";",
+            "é",
+            "user",
             "include ");
 
     private final Random random = new Random(3);

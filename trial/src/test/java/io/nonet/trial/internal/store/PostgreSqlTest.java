@@ -110,7 +110,10 @@ class PostgreSqlTest {
             byte[] fields = "SFATAL\0C28000\0Mno entry\0\0".getBytes(UTF_8);
             ByteBuffer error = ByteBuffer.allocate(5 + fields.length);
             socket.getOutputStream()
-                    .write(error.put((byte) 'E').putInt(4 + fields.length).put(fields).array());
+                    .write(error.put((byte) 'E')
+                            .putInt(4 + fields.length)
+                            .put(fields)
+                            .array());
             return asksForTls && offersTls;
         }
     }

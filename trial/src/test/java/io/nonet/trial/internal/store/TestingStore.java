@@ -1,12 +1,11 @@
 package io.nonet.trial.internal.store;
 
-import java.util.HashSet;
+import io.nonet.client.consul.Session;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.Optional;
-import io.nonet.client.consul.Session;
 import java.util.Set;
-
 
 /** Instances that share their records, by their ports. It opens no socket. */
 public final class TestingStore implements Store {

@@ -12,7 +12,11 @@ final class TestingTasks {
     static RunningTask task(Map<String, String> variables, Map<String, String> files, String... arguments) {
         List<String> words = List.of(arguments);
         return new RunningTask(
-                "db", List.of(new RunningTask.Program("main", words, Set.of())), variables, words, path -> files.keySet().stream()
+                "db",
+                List.of(new RunningTask.Program("main", words, Set.of())),
+                variables,
+                words,
+                path -> files.keySet().stream()
                         .filter(file -> path.endsWith("/") ? file.startsWith(path) : file.equals(path))
                         .sorted()
                         .map(files::get)

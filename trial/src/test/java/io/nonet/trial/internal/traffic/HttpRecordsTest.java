@@ -1,35 +1,35 @@
 package io.nonet.trial.internal.traffic;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.trial.internal.store.Ledger;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import io.nonet.trial.internal.round.RecordRequests;
-import io.nonet.scenarios.trial.ServiceRequest;
-import java.util.Set;
-import java.net.Socket;
-import io.nonet.trial.internal.round.TestingGroups;
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.nonet.scenarios.trial.ServiceRequest;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.ServiceProbe.Call;
+import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.store.Ledger;
 import io.nonet.trial.internal.store.Store;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a server on this computer, which keeps what it gets under the paths of its requests. */
 class HttpRecordsTest {
@@ -94,7 +94,10 @@ class HttpRecordsTest {
         }
 
         assertThat(ledger.reading().read(List.of(server.getAddress()))).isEqualTo(new Ledger.Count(3, 0, 0));
-        kept.remove(kept.keySet().stream().filter(path -> !first.contains(path)).findAny().orElseThrow());
+        kept.remove(kept.keySet().stream()
+                .filter(path -> !first.contains(path))
+                .findAny()
+                .orElseThrow());
         assertThat(ledger.reading().read(List.of(server.getAddress()))).isEqualTo(new Ledger.Count(3, 1, 0));
     }
 
@@ -144,13 +147,17 @@ class HttpRecordsTest {
 
     @Test
     void anyTextIsReadOrRefused() {
-        List<String> words = List.of("PUT", "GET", "web", "/a/{n}", "/a", "{n}", "->", "{answer}", "{location}", " ", "\n", "$1");
+        List<String> words =
+                List.of("PUT", "GET", "web", "/a/{n}", "/a", "{n}", "->", "{answer}", "{location}", " ", "\n", "$1");
         Random random = new Random(7);
         int read = 0;
         for (int i = 0; i < 20_000; i++) {
-            String middle = random.ints(random.nextInt(5), 0, words.size()).mapToObj(words::get).collect(Collectors.joining(" "));
+            String middle = random.ints(random.nextInt(5), 0, words.size())
+                    .mapToObj(words::get)
+                    .collect(Collectors.joining(" "));
             try {
-                RecordRequests requests = RecordRequests.parse("PUT /a/{n} " + middle + " GET /a/{n}", ServiceRequest::parse);
+                RecordRequests requests =
+                        RecordRequests.parse("PUT /a/{n} " + middle + " GET /a/{n}", ServiceRequest::parse);
                 assertThat(requests.write().path()).isEqualTo("/a/{n}");
                 read++;
             } catch (JobFileException e) {

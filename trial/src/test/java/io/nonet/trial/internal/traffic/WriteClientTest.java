@@ -1,16 +1,16 @@
 package io.nonet.trial.internal.traffic;
 
-import io.nonet.scenarios.workload.Answered;
-import java.util.ArrayList;
-import java.io.IOException;
-import io.nonet.trial.internal.store.Ledger;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.store.Ledger;
 import io.nonet.trial.internal.store.TestingStore;
-import org.junit.jupiter.api.Test;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class WriteClientTest {
     private static final Target FIRST = new Target("a", "127.0.0.1", 1);

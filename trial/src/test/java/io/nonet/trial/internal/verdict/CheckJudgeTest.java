@@ -34,7 +34,8 @@ class CheckJudgeTest {
                 Duration.ofSeconds(3),
                 Duration.ZERO,
                 Optional.ofNullable(maxOutage).map(Duration::ofSeconds),
-                Set.of(), false);
+                Set.of(),
+                false);
 
         List<Finding> findings = CheckJudge.judge(runs(0, during), runs(during.length(), after), mayFail, limits);
 

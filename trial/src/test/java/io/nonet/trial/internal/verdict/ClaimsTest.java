@@ -1,36 +1,37 @@
 package io.nonet.trial.internal.verdict;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.nonet.trial.internal.round.Disk;
-import io.nonet.trial.internal.round.DiskRecord;
-import io.nonet.observe.Observation.JobTried.Finding;
-import java.util.function.Function;
-import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Impact;
-import io.nonet.observe.Observation.JobTried;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.nonet.trial.internal.round.ServiceProbe;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.nonet.trial.internal.round.TestingGroups;
-import io.nonet.trial.internal.round.Trait;
-import io.nonet.observe.Verdict;
-import io.nonet.trial.internal.round.Writes;
+import static io.nonet.trial.internal.verdict.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static io.nonet.trial.internal.verdict.TestingRound.tenSeconds;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
-import org.junit.jupiter.api.Test;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.Writes;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What makes a yes, in rounds that are made up. */
 class ClaimsTest {
     private static final String SERVICE = "'Services':[{'Name':'web','PortLabel':'http','Checks':[{'Type':'http'}]}]";
-    private static final Group GROUP = TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Tasks':[{'Name':'db','Driver':'docker'}]");
-    private static final Group WITH_PEERS =
-            TestingGroups.group(SERVICE + ",'Tasks':[{'Name':'db','Driver':'docker','Env':{'JOIN':'web.service.consul'}}]");
+    private static final Group GROUP =
+            TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Tasks':[{'Name':'db','Driver':'docker'}]");
+    private static final Group WITH_PEERS = TestingGroups.group(
+            SERVICE + ",'Tasks':[{'Name':'db','Driver':'docker','Env':{'JOIN':'web.service.consul'}}]");
     private static final ServiceProbe HTTP = TestingGroups.probe("{'Type':'http'}");
     private static final ServiceProbe TCP = TestingGroups.probe("{'Type':'tcp'}");
     private static final Impact UPDATE = Impact.of(Kind.GRACEFUL, Trait.UPDATES);
@@ -57,13 +58,18 @@ class ClaimsTest {
     void recordsOutrankFiles(int lost, int notEverywhere, Verdict verdict, String state) {
         TestingRound round = new TestingRound(UPDATE)
                 .group(GROUP, LOST_FILES)
-                .traffic(tenSeconds(HTTP.writingOverHttp(), ""), writes("", lost, notEverywhere, false), Optional.empty());
+                .traffic(
+                        tenSeconds(HTTP.writingOverHttp(), ""),
+                        writes("", lost, notEverywhere, false),
+                        Optional.empty());
 
         assertThat(round.verdict().verdict()).isEqualTo(verdict);
         assertThat(claims(round)).containsExactly("answers shown", "keeps-data " + state);
-        assertThat(round.verdict().findings().stream().anyMatch(finding -> finding.id().equals("records-split")))
+        assertThat(round.verdict().findings().stream()
+                        .anyMatch(finding -> finding.id().equals("records-split")))
                 .isEqualTo(notEverywhere > 0);
-        assertThat(round.verdict().advice().stream().anyMatch(advice -> advice.stanza().equals("volume")))
+        assertThat(round.verdict().advice().stream()
+                        .anyMatch(advice -> advice.stanza().equals("volume")))
                 .as("a volume helps only against a loss")
                 .isEqualTo(lost > 0);
     }
@@ -82,7 +88,8 @@ class ClaimsTest {
     @Test
     void aVolumeOfTheImageIsNeverPassedOverInSilence() {
         Disk plain = TestingDisks.container("old");
-        Disk disk = new Disk(plain.allocation(), plain.storages(), Map.of(), List.of(), Map.of(), Set.of(), Set.of("/uploads"));
+        Disk disk = new Disk(
+                plain.allocation(), plain.storages(), Map.of(), List.of(), Map.of(), Set.of(), Set.of("/uploads"));
         TestingRound round = new TestingRound(UPDATE)
                 .group(GROUP, TestingDisks.replaced(disk, TestingDisks.container("new")))
                 .requests(tenSeconds(HTTP, ""));
@@ -100,10 +107,14 @@ class ClaimsTest {
         "timeout, 3, true, FAILED"
     })
     void anElectionMayFailWritesForAShortTime(String error, String seconds, boolean hasOneWriter, Verdict verdict) {
-        Integer[] failing = Stream.of(seconds.split(" ", -1)).map(Integer::valueOf).toArray(Integer[]::new);
+        Integer[] failing =
+                Stream.of(seconds.split(" ", -1)).map(Integer::valueOf).toArray(Integer[]::new);
 
         assertThat(update(GROUP)
-                        .traffic(tenSeconds(TCP.writing("etcd"), error, failing), writes("db", 0, 0, hasOneWriter), Optional.empty())
+                        .traffic(
+                                tenSeconds(TCP.writing("etcd"), error, failing),
+                                writes("db", 0, 0, hasOneWriter),
+                                Optional.empty())
                         .verdict()
                         .verdict())
                 .isEqualTo(verdict);
@@ -114,7 +125,8 @@ class ClaimsTest {
     }
 
     private static Optional<Writes> writes(String task, int lost, int notEverywhere, boolean hasOneWriter) {
-        return Optional.of(new Writes(task, 100, lost, notEverywhere, Optional.empty(), Optional.empty(), false, hasOneWriter));
+        return Optional.of(
+                new Writes(task, 100, lost, notEverywhere, Optional.empty(), Optional.empty(), false, hasOneWriter));
     }
 
     private static List<String> claims(TestingRound round) {

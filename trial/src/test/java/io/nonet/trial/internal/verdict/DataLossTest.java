@@ -1,8 +1,5 @@
 package io.nonet.trial.internal.verdict;
 
-import java.util.stream.IntStream;
-
-import io.nonet.trial.internal.verdict.DataLoss.Evidence;
 import static io.nonet.trial.internal.verdict.TestingDisks.container;
 import static io.nonet.trial.internal.verdict.TestingDisks.disk;
 import static io.nonet.trial.internal.verdict.TestingDisks.replaced;
@@ -17,9 +14,11 @@ import io.nonet.trial.internal.round.Disk.Place;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.verdict.DataLoss.Evidence;
 import io.nonet.trial.internal.verdict.DataLoss.Fate;
 import io.nonet.trial.internal.verdict.DataLoss.Outcome;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -102,7 +101,9 @@ class DataLossTest {
             /tmp/uploads,    3,  true,  NO_DATA
             """)
     void filesThatRequestsLeaveCountWhereverTheyLie(String folder, int files, boolean getsWrites, Fate fate) {
-        String[] pile = IntStream.range(0, files).mapToObj(i -> folder + "/" + i + " a" + i).toArray(String[]::new);
+        String[] pile = IntStream.range(0, files)
+                .mapToObj(i -> folder + "/" + i + " a" + i)
+                .toArray(String[]::new);
         DiskRecord disks = replaced(container("old"), container("old", pile), container("new"));
 
         assertThat(DataLoss.of(disks, file -> false, getsWrites).outcomes())
@@ -192,7 +193,8 @@ class DataLossTest {
     void anIgnoredFileMakesNoDataOfItsNeighbours() {
         DiskRecord disks = replaced(container("old", "/db/wal a SYNCED", "/db/control b"), container("new"));
 
-        assertThat(DataLoss.of(disks, file -> file.path().equals("/db/wal"), false).data())
+        assertThat(DataLoss.of(disks, file -> file.path().equals("/db/wal"), false)
+                        .data())
                 .isEmpty();
     }
 
@@ -201,7 +203,9 @@ class DataLossTest {
         DataLoss loss = DataLoss.of(replaced(container("old", "/db/wal a SYNCED"), container("new")));
 
         assertThat(failures(loss)).containsExactly("data-left-behind");
-        assertThat(loss.findings(GROUP, Evidence.CHECK_PASSED)).extracting(Finding::kind).containsExactly(Finding.NOTE);
+        assertThat(loss.findings(GROUP, Evidence.CHECK_PASSED))
+                .extracting(Finding::kind)
+                .containsExactly(Finding.NOTE);
     }
 
     private static List<String> failures(DataLoss loss) {

@@ -28,7 +28,12 @@ class ReleaseJudgeTest {
         RoundRecord limited = new RoundRecord(
                 saved.disturbance(),
                 saved.impact(),
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(minutes)), Set.of(), false),
+                new Limits(
+                        Duration.ofSeconds(3),
+                        Duration.ZERO,
+                        Optional.of(Duration.ofMinutes(minutes)),
+                        Set.of(),
+                        false),
                 saved.evidence(),
                 saved.troubles(),
                 saved.check(),

@@ -1,26 +1,25 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.scenarios.workload.Answered;
-import java.time.Duration;
-import io.nonet.observe.internal.FindingType;
-import io.nonet.trial.internal.round.Impact;
-import java.util.stream.IntStream;
-import io.nonet.observe.Observation.JobTried;
-import io.nonet.trial.internal.round.Limits;
-import java.util.Map;
-import java.util.Optional;
-import io.nonet.trial.internal.round.Requests;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.nonet.trial.internal.round.TestingGroups;
-import io.nonet.trial.internal.round.Trait;
-import io.nonet.observe.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.nonet.trial.internal.round.Kind;
-import java.util.List;
 
 class RetryTest {
     private static final long TENTH = 100_000_000;
@@ -51,7 +50,7 @@ class RetryTest {
                 .verdict();
 
         assertThat(result.verdict()).isEqualTo(verdict);
-        assertThat(FindingType.RETRY.isIn(result)).isEqualTo(isNoted);
+        assertThat(TestingRound.has(result, "retry")).isEqualTo(isNoted);
     }
 
     private static Requests requests(String story) {
@@ -63,7 +62,8 @@ class RetryTest {
                         i * TENTH,
                         Duration.ofMillis(1),
                         "",
-                        Optional.ofNullable(Map.of("x", "503", "t", "timeout").get(words.get(i).substring(1)))));
+                        Optional.ofNullable(Map.of("x", "503", "t", "timeout")
+                                .get(words.get(i).substring(1)))));
         return Requests.of(TestingGroups.probe("{'Type':'http'}"), all, 0, words.size() * TENTH);
     }
 }

@@ -26,7 +26,9 @@ final class TestingDisks {
                         .map(text -> file(place, storage, List.of(text.trim().split(" +"))))
                         .collect(Collectors.toMap(File::path, file -> file)),
                 List.of(),
-                Map.of("db", id), Set.of(), Set.of());
+                Map.of("db", id),
+                Set.of(),
+                Set.of());
     }
 
     static Disk container(String id, String... files) {

@@ -1,30 +1,29 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.scenarios.workload.Answered;
-import java.util.ArrayList;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
-import java.time.Duration;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
-import java.time.Instant;
-import java.util.stream.IntStream;
 import io.nonet.trial.internal.round.JobRecord;
-import io.nonet.observe.Observation.JobTried;
 import io.nonet.trial.internal.round.Limits;
-import java.util.Map;
-import java.util.Optional;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
-import java.util.stream.Stream;
-import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.Writes;
-
-import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Makes up a round of one job, which has come back. Its timeline begins at the epoch. */
 final class TestingRound {
@@ -52,9 +51,20 @@ final class TestingRound {
         return group(group, List.of(), List.of(), Optional.empty(), disks);
     }
 
-    TestingRound group(Group group, List<Allocation> before, List<Allocation> seen, Optional<Span> down, DiskRecord disks) {
+    TestingRound group(
+            Group group, List<Allocation> before, List<Allocation> seen, Optional<Span> down, DiskRecord disks) {
         groups.add(new GroupRecord(
-                group, Optional.empty(), false, before, seen, List.of(), true, down, Optional.empty(), List.of(), disks));
+                group,
+                Optional.empty(),
+                false,
+                before,
+                seen,
+                List.of(),
+                true,
+                down,
+                Optional.empty(),
+                List.of(),
+                disks));
         return this;
     }
 
@@ -104,6 +114,10 @@ final class TestingRound {
                 Map.of(),
                 List.of(job),
                 Optional.of(Instant.EPOCH));
+    }
+
+    static boolean has(JobTried result, String id) {
+        return result.findings().stream().anyMatch(finding -> finding.id().equals(id));
     }
 
     JobTried verdict() {
