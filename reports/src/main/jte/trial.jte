@@ -1,6 +1,7 @@
 @import io.nonet.reports.html.DependencyGraph
 @import io.nonet.reports.html.Survival
 @import io.nonet.reports.model.RunReport
+@import io.nonet.reports.model.TrialClaims
 @import io.nonet.reports.model.Words
 @param RunReport run
 @if(!Survival.advice(run.tried()).isEmpty())
@@ -28,6 +29,10 @@
 <p class="note">${Survival.rule(run.tried()).get()}</p>
 @endif
 @template.dependencies(graph = DependencyGraph.of(run.tried()))
+@if(!TrialClaims.of(run.tried()).isEmpty())
+<h3>Evidence</h3>
+<ul>@for(var claim : TrialClaims.of(run.tried()))<li><strong>${TrialClaims.sentence(claim)}</strong> ${claim.evidence()}</li>@endfor</ul>
+@endif
 @if(!Survival.asked(run.tried()).isEmpty())
 <h3>Asked</h3>
 <ul>@for(var asked : Survival.asked(run.tried()))<li>${asked}</li>@endfor</ul>

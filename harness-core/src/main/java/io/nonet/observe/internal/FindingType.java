@@ -273,18 +273,51 @@ public enum FindingType {
                     + " at once, and `max_parallel` counts only within a group.",
             "Make the members instances of one group, with a `count`, and with `per_alloc` for their volumes."
                     + " Or give each a job of its own, and update one after the other. No delay and no canary helps."),
+    SPLIT_BRAIN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A member of a replicated store acknowledged writes while it was cut off from its peers. The"
+                    + " store dropped them when the members met again.",
+            "No line of the job file helps. Let the store acknowledge a write only when a peer has it, too."
+                    + " Redis cannot do that for each write by itself: `min-replicas-to-write` only shortens the time in"
+                    + " which writes are lost."),
+    ONE_WRITER(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Only one instance of a store takes writes. Its replicas neither take them while it is away, nor"
+                    + " keep what it has lost.",
+            "Let the primary save each write on a volume before it acknowledges it. For the time without"
+                    + " writes, add a failover such as Sentinel or Patroni, or accept it with `--max-outage`."),
+    STALE_REPLICA(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A replica passes its checks, but no longer gets the records of its primary.",
+            "Let the server resume its replication by itself. Nomad runs no prestart or poststart task again"
+                    + " when it restarts a task that has crashed. Let the check fail while the replica lags."),
+    VOLUME_USED_TWICE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Two copies of a server worked on the same volume at the same time, and records were lost.",
+            "Remove the `canary` from the block `update`, so that the old instance stops before the new one"
+                    + " starts. Accept that outage with `--max-outage`."),
+    NO_QUORUM(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A store has two members, and needs a majority of them for a write. So it stops when either is" + " away.",
+            "Run three members, on three clients."),
     OLD_VERSION_BROKEN(
             Gravity.CAUSE,
             Accept.NO,
             "The old instances began to answer with errors once a prestart task of their replacement had run,"
-                    + " such as a migration of the database.",
+                    + " such as a migration of the database. Or the old version does so after a rollback.",
             "No line of the job file helps. Make the change in two releases: first add what the new version"
                     + " needs, and later remove what only the old one needed."),
     CHECK_RESTART(
             Gravity.CAUSE,
             Accept.NO,
             "Nomad restarted a task because of its `check_restart`.",
-            "Raise `grace` or `limit`, and check only what a restart can fix."),
+            "Raise `grace` or `limit`, and check only what a restart can fix. The `grace` of a service in the group"
+                    + " counts from the start of the allocation, so move such a service into the task."),
     PORT_TAKEN(
             Gravity.CAUSE,
             Accept.NO,
@@ -333,6 +366,18 @@ public enum FindingType {
             Accept.NO,
             "More copies of a group ran than its `count`.",
             "If they must not work at the same time, let each take a lock."),
+    YOUNG_ALLOCATION(
+            Gravity.NOTE,
+            Accept.NO,
+            "A task restarted within the `grace` of a `check_restart` whose service is in the group. That"
+                    + " grace counts from the start of the allocation, so an older one does not have it.",
+            "Move the service into the task, where the grace begins again with each start."),
+    SPARE_CLIENT(
+            Gravity.NOTE,
+            Accept.NO,
+            "Each instance needs a client of its own, and a canary or a replacement ran on one more. The job"
+                    + " passed with that client.",
+            "Make sure that your own cluster has one client more than the group has instances."),
     NO_SPARE_CLIENT(
             Gravity.NOTE,
             Accept.NO,
@@ -368,6 +413,13 @@ public enum FindingType {
             Accept.NO,
             "Nomad gave an update up while Vault was sealed.",
             "Submit it again once Vault is unsealed."),
+    WRITES_AT_STOP(
+            Gravity.NOTE,
+            Accept.NO,
+            "A program writes files only when it is told to stop. So it probably keeps state in its memory"
+                    + " until then. Nonet then advises no second instance and no canary.",
+            "Test with `--records` what a crash loses. If the job does not need the files, say so with"
+                    + " `--cache /PATH`."),
     UNMOUNTED_VOLUME(
             Gravity.NOTE,
             Accept.NO,

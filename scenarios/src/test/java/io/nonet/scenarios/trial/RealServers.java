@@ -43,6 +43,11 @@ final class RealServers {
         return JobFile.read(Path.of("../scenarios/src/test/resources/servers", name + ".nomad"));
     }
 
+    /** One of the cases of {@code bench/verdicts}. */
+    static JobFile ofBoard(String name) {
+        return JobFile.read(Path.of("../bench/cases", name + ".nomad"));
+    }
+
     /** The job with other text in one place. */
     static JobFile changed(JobFile job, String old, String text) {
         assertThat(job.hcl()).containsOnlyOnce(old);
@@ -76,6 +81,11 @@ final class RealServers {
 
     /** A second trial on a cluster, from which it removes the jobs of the first. */
     static Trial again(Cluster cluster, JobFile job) {
+        removeJobs(cluster);
+        return Trial.of(job);
+    }
+
+    static void removeJobs(Cluster cluster) {
         NomadClient nomad = cluster.nomad();
         nomad.jobs().list().forEach(old -> nomad.jobs().stop(old.id(), true));
         Polling.await("the end of the first trial's allocations", Duration.ofMinutes(1))
@@ -83,7 +93,6 @@ final class RealServers {
                     nomad.collectGarbage();
                     assertThat(nomad.allocations().list()).isEmpty();
                 });
-        return Trial.of(job);
     }
 
     static Single single(JobTried tried) {

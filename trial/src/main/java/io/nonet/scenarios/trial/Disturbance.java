@@ -39,6 +39,8 @@ public enum Disturbance {
     FROZEN_AGENT,
     /** The client and its tasks are cut off from everything until the jobs run elsewhere. */
     CUT_OFF_CLIENT,
+    /** The client is cut off from the other clients with members of a replicated store, while callers reach all. Skipped without such. */
+    ISOLATED_MEMBER,
     /** The client loses power, and starts again at once. */
     REBOOTED_CLIENT,
     /** All clients of its datacenter lose power until the jobs run elsewhere. Skipped if the clients have only one. */

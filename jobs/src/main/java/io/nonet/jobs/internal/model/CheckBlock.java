@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param cycle the longest time between two results: interval plus timeout
  * @param timeToCritical how long the check may pass after its task has died
  * @param restartLimit after how many failures its {@code check_restart} restarts the task; empty without one
+ * @param restartGrace for how long after a start that ignores failures; empty if the file does not say
  */
 public record CheckBlock(
         Origin origin,
@@ -32,6 +33,7 @@ public record CheckBlock(
         Duration cycle,
         Duration timeToCritical,
         Optional<Integer> restartLimit,
+        Optional<Duration> restartGrace,
         Hidden<Request> request,
         boolean acceptsAnyCertificate) {
     /**

@@ -101,6 +101,7 @@ record ServiceReader(String jobId, String jobName, String group) {
                 cycle,
                 type.equals("script") ? toCritical.plus(SCRIPT_DELAY) : toCritical,
                 check.number("CheckRestart/Limit").or(() -> service.number("CheckRestart/Limit")),
+                check.time("CheckRestart/Grace").or(() -> service.time("CheckRestart/Grace")),
                 Hidden.of(new CheckBlock.Request(
                         check.text("Method"),
                         check.text(type.equals("grpc") ? "GRPCService" : "Path"),

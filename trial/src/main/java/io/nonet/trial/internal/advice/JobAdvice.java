@@ -55,7 +55,7 @@ public final class JobAdvice {
                     "Spread the instances over the datacenters. All of them ran in the one that was lost.",
                     (symptoms, group) -> symptoms.has(HITS_DATACENTER)
                             && symptoms.silent()
-                            && symptoms.instances() > 1
+                            && group.count() > 1
                             && !group.block().isSpread(),
                     """
                     spread {
@@ -72,18 +72,6 @@ public final class JobAdvice {
                     """
                     task "TASK" {
                       kill_timeout = "30s"
-                    }"""),
-            new Rule(
-                    "migrate",
-                    "Move one instance at a time. Instances stopped before their replacements were healthy.",
-                    (symptoms, group) -> symptoms.has(DRAINS)
-                            && !group.isSystem()
-                            && symptoms.failedBesideOthers(group)
-                            && group.block().migrate().stopsEarly(),
-                    """
-                    migrate {
-                      max_parallel = 1
-                      health_check = "checks"
                     }"""),
             new Rule(
                     "update",
@@ -119,7 +107,7 @@ public final class JobAdvice {
                     "Spread the instances over the clients. All of them ran on the client that was disturbed.",
                     (symptoms, group) -> symptoms.has(HITS_CLIENT)
                             && symptoms.silent()
-                            && symptoms.instances() > 1
+                            && group.count() > 1
                             && symptoms.onOneClient()
                             && !group.block().isSpread(),
                     """

@@ -28,6 +28,7 @@ public interface Disturber {
             case ISOLATED_CLIENT -> new IsolatedClient();
             case FROZEN_AGENT -> new FrozenAgent();
             case CUT_OFF_CLIENT -> new CutOffClient();
+            case ISOLATED_MEMBER -> new IsolatedMember();
             case REBOOTED_CLIENT -> new RebootedClient();
             case LOST_DATACENTER -> new LostDatacenter();
             case SLOW_DEPENDENCY -> new BrokenDependencies(BrokenDependency::slow);

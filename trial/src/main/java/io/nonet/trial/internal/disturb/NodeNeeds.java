@@ -37,6 +37,14 @@ final class NodeNeeds {
         return secondClient(topology).or(() -> quorumWithoutAClient(topology));
     }
 
+    /** Clients that can be cut off from each other, while all servers reach them. */
+    static Optional<String> clientsApart(Topology topology) {
+        boolean areServers = topology.nomadClients().stream()
+                .anyMatch(client -> client.roles().size() > 1);
+        return secondClient(topology)
+                .or(() -> Optional.of("nomad-clients that are no servers").filter(any -> areServers));
+    }
+
     private static Optional<String> atLeast(Topology topology, Role role, int least) {
         return topology.nodes(role).size() < least ? Optional.of(least + " " + role.label() + "s") : Optional.empty();
     }

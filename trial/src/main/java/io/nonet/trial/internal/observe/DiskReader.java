@@ -41,13 +41,40 @@ final class DiskReader {
      * @param trace how long to watch which files it syncs, in whole seconds. That slows its tasks down
      */
     static Disk read(Cluster cluster, Group group, Allocation allocation, Instant since, Duration trace) {
+        return run(cluster, group, allocation, arguments("files", group, allocation, since, trace));
+    }
+
+    /** Has the client look at them once more in the moment in which its tasks have ended. */
+    static void watchStop(Cluster cluster, Group group, Allocation allocation, Instant since) {
+        run(cluster, group, allocation, arguments("watch", group, allocation, since, Duration.ZERO));
+    }
+
+    /** The files of that look that were written from this moment on. */
+    static Map<String, File> writtenAtStop(Cluster cluster, Group group, Allocation allocation, Instant told) {
+        Map<String, File> files =
+                new TreeMap<>(run(cluster, group, allocation, List.of("watched", allocation.id(), seconds(told)))
+                        .files());
+        files.replaceAll((key, file) -> file.with(Disk.Sign.AT_STOP));
+        return files;
+    }
+
+    private static List<String> arguments(
+            String mode, Group group, Allocation allocation, Instant since, Duration trace) {
         List<String> arguments = new ArrayList<>(List.of(
-                "files",
+                mode,
                 allocation.id(),
-                BigDecimal.valueOf(since.toEpochMilli(), 3).toPlainString(),
+                seconds(since),
                 group.block().disk().moves() ? "1" : "0",
                 String.valueOf(trace.toSeconds())));
         arguments.addAll(hostPaths(group));
+        return arguments;
+    }
+
+    private static String seconds(Instant time) {
+        return BigDecimal.valueOf(time.toEpochMilli(), 3).toPlainString();
+    }
+
+    private static Disk run(Cluster cluster, Group group, Allocation allocation, List<String> arguments) {
         return parse(
                 allocation,
                 AllocationsScript.run(cluster.machine(allocation.nodeName()), arguments),

@@ -35,11 +35,14 @@ public final class Disks {
     private final TrialJobs jobs;
     private final boolean isWanted;
     private final Instant since;
+    private final Stops stops;
     /** What each allocation had when it was first seen healthy. */
     private final Map<String, Disk> first = new ConcurrentHashMap<>();
 
     /** By the groups' ids, since a group keeps its files from one version to the next. */
     private final Set<List<String>> withData = ConcurrentHashMap.newKeySet();
+    /** Those whose images declare a volume that nothing mounts. */
+    private final Set<List<String>> withVolumes = ConcurrentHashMap.newKeySet();
     /** The keys of the files that an instance of a group synced, once one was watched. */
     private final Map<List<String>, Set<String>> synced = new ConcurrentHashMap<>();
 
@@ -56,6 +59,7 @@ public final class Disks {
                 .flatMap(allocation -> Stream.ofNullable(allocation.createTime()))
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
+        this.stops = new Stops(cluster, jobs, since);
         read();
     }
 
@@ -98,8 +102,45 @@ public final class Disks {
         synced.put(group.id(), Set.copyOf(files.keySet()));
     }
 
+    /** Call it before Nomad stops instances. It watches those of the groups whose files show no state otherwise. */
+    public void watchStops() {
+        List<Allocation> running = jobs.running();
+        List<Runnable> watches = new ArrayList<>();
+        jobs.groups().stream()
+                .filter(group -> isUnknown(group) || !stops.paths(group).isEmpty())
+                .forEach(group ->
+                        running.stream().filter(group::has).forEach(one -> watches.add(() -> stops.watch(group, one))));
+        Parallel.forEach(AT_ONCE, watches, Runnable::run);
+    }
+
+    /** An earlier disk, with what its instance has written when it stopped since. */
+    public Disk withLastWrites(Group group, Disk disk) {
+        Map<String, Disk.File> files = new HashMap<>(disk.files());
+        files.putAll(stops.collect(group, firstOf(disk), disk));
+        return disk.with(files);
+    }
+
+    /** Stops an instance of a group, if nothing else has shown whether that has state. Returns whether it has done so. */
+    public boolean causeStop(Group group) {
+        Optional<Allocation> instance =
+                jobs.running().stream().filter(group::has).findFirst().filter(any -> isUnknown(group));
+        instance.map(one -> read(group, one)).ifPresent(disk -> stops.cause(group, firstOf(disk), disk));
+        return instance.isPresent();
+    }
+
+    private boolean isUnknown(Group group) {
+        return whyNotRead(group).isEmpty()
+                && !jobs.of(group).substitutes.standIns()
+                && !withData.contains(group.id())
+                && !stops.wasSeen(group);
+    }
+
     private DataFiles files(Disk disk) {
-        return new DataFiles(disk, first.getOrDefault(disk.allocation().id(), disk), false);
+        return new DataFiles(disk, firstOf(disk), false);
+    }
+
+    private Disk firstOf(Disk disk) {
+        return first.getOrDefault(disk.allocation().id(), disk);
     }
 
     private Optional<String> whyNotRead(Group group) {
@@ -115,8 +156,11 @@ public final class Disks {
                 .forEach(key -> files.computeIfPresent(key, (any, file) -> file.with(Disk.Sign.SYNCED)));
         Disk disk = seen.with(files);
         first.putIfAbsent(allocation.id(), disk);
-        if (files(disk).mayHoldData() || !disk.unnamedVolumes().isEmpty()) {
+        if (files(disk).mayHoldData()) {
             withData.add(group.id());
+        }
+        if (!disk.unnamedVolumes().isEmpty()) {
+            withVolumes.add(group.id());
         }
         return disk;
     }
@@ -129,6 +173,11 @@ public final class Disks {
                         .flatMap(change -> change.before().stream())
                         .map(disk -> disk.allocation().id())
                         .toList());
-        return new DiskRecord(own, changes, withData.contains(group.id()), whyNotRead(group));
+        return new DiskRecord(
+                own,
+                changes,
+                withData.contains(group.id()) || withVolumes.contains(group.id()),
+                stops.paths(group),
+                whyNotRead(group));
     }
 }

@@ -71,6 +71,8 @@ public record Disk(
         READ,
         /** It was written since its task started. */
         WRITTEN,
+        /** It was written after Nomad had told its task to stop. */
+        AT_STOP,
         /** It is no text. */
         BINARY,
         /** Most of its lines have a log level or an HTTP request. */

@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The files of a group's instances in a round.
@@ -13,12 +15,19 @@ import java.util.TreeMap;
  * @param changes one for each time that the group was disturbed and came back
  * @param wroteData whether an instance has written something that looks like data, in this round or an earlier one, or has a volume
  *     of its image for that
+ * @param atStop the paths of what an instance wrote when it was told to stop, in this round or an earlier one
  * @param notRead why nobody looked at its files; empty if somebody did
  */
-public record DiskRecord(Map<String, Disk> first, List<Change> changes, boolean wroteData, Optional<String> notRead) {
+public record DiskRecord(
+        Map<String, Disk> first,
+        List<Change> changes,
+        boolean wroteData,
+        Set<String> atStop,
+        Optional<String> notRead) {
     public DiskRecord {
         first = Collections.unmodifiableMap(new TreeMap<>(first));
         changes = List.copyOf(changes);
+        atStop = Collections.unmodifiableSet(new TreeSet<>(atStop));
     }
 
     /**

@@ -48,4 +48,9 @@ public record GroupRecord(
             clients = List.copyOf(clients);
         }
     }
+
+    GroupRecord with(DiskRecord others) {
+        return new GroupRecord(
+                group, pinnedTo, wasSpared, before, seen, after, hasHealthy, down, copies, output, others);
+    }
 }

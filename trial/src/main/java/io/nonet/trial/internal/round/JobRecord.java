@@ -53,4 +53,20 @@ public record JobRecord(
                 .filter(one -> one.group().equals(group.name()))
                 .findFirst();
     }
+
+    JobRecord with(List<GroupRecord> others) {
+        return new JobRecord(
+                id,
+                file,
+                substitutes,
+                missingServices,
+                findings,
+                sightings,
+                unhealthy,
+                backAfter,
+                leftovers,
+                others,
+                badReleases,
+                phases);
+    }
 }

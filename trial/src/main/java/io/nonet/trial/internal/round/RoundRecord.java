@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -62,6 +63,17 @@ public record RoundRecord(
         public ServiceProbe probe() {
             return requests.probe();
         }
+    }
+
+    /** The same with what is known of the groups' files now. */
+    public RoundRecord withDisks(Function<Group, DiskRecord> disks) {
+        List<JobRecord> changed = jobs.stream()
+                .map(job -> job.with(job.groups().stream()
+                        .map(seen -> seen.with(disks.apply(seen.group())))
+                        .toList()))
+                .toList();
+        return new RoundRecord(
+                disturbance, impact, limits, evidence, troubles, check, traffic, servicesDown, changed, timeZero);
     }
 
     /** Those of all jobs. */

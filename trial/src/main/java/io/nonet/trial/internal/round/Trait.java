@@ -18,6 +18,8 @@ public enum Trait {
     HITS_CLIENT,
     /** Nomad would run the client's instances elsewhere. */
     TAKES_CLIENT_AWAY,
+    /** Members of a replicated store cannot reach each other, and go on running. */
+    CUTS_PEERS,
     /** The instances in one datacenter are gone. */
     HITS_DATACENTER,
     /** It ends tasks without Nomad's asking, or has a finding of its own for that. */

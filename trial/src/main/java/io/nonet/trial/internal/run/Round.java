@@ -32,6 +32,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.verdict.CheckJudge;
 import io.nonet.trial.internal.verdict.DataLoss;
+import io.nonet.trial.internal.verdict.RoundJudge;
 import io.nonet.trial.internal.verdict.TaskEvents;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -100,6 +101,9 @@ final class Round {
      */
     RoundRecord run() {
         Map<Group, List<Disk>> disks = switchVersions(setup.disks().readAndTrace());
+        if (impact.stopsInstances()) {
+            setup.disks().watchStops();
+        }
         List<Allocation> before = jobs.running();
         // Without power, the relay of droplets is off, too.
         LongSupplier relayFailures = impact.has(Trait.CUTS_ALL_POWER) ? () -> 0 : setup.clients()::relayFailures;
@@ -213,6 +217,18 @@ final class Round {
         return groups;
     }
 
+    /**
+     * The record after a look at how single instances stop, if they would be advised a second one. A crash does not show that they keep
+     * state in their memory. Empty if it has stopped none.
+     */
+    Optional<RoundRecord> withStops(RoundRecord record) {
+        boolean hasStopped = false;
+        for (Group group : RoundJudge.advisedASecond(record)) {
+            hasStopped |= setup.disks().causeStop(group);
+        }
+        return hasStopped ? Optional.of(record.withDisks(this::disks)) : Optional.empty();
+    }
+
     private DiskRecord disks(Group group) {
         return setup.disks().record(group, diskChanges.getOrDefault(group, List.of()));
     }
@@ -251,7 +267,11 @@ final class Round {
             if (disks.size() == group.count()) {
                 diskChanges
                         .computeIfAbsent(group, any -> new ArrayList<>())
-                        .add(new DiskRecord.Change(before.getOrDefault(group, List.of()), disks));
+                        .add(new DiskRecord.Change(
+                                before.getOrDefault(group, List.of()).stream()
+                                        .map(disk -> setup.disks().withLastWrites(group, disk))
+                                        .toList(),
+                                disks));
             }
         });
         return after;

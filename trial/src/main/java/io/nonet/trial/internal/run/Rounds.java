@@ -224,10 +224,12 @@ final class Rounds {
     private Optional<Played> play(Round round, Consumer<Ending> inVain) {
         hasDisturbed = true;
         try {
-            RoundRecord record = round.run();
+            RoundRecord played = round.run();
+            Optional<RoundRecord> withStops = round.withStops(played);
+            RoundRecord record = withStops.orElse(played);
             mishaps.requireCompleteAnswers();
             cluster.timeline().record(RoundJson.write(record, cluster.timeline().redaction()));
-            areBack = RoundJudge.areBack(record);
+            areBack = RoundJudge.areBack(record) && withStops.isEmpty();
             return Optional.of(new Played(record, RoundJudge.verdicts(record)));
         } catch (RuntimeException | AssertionError e) {
             areBack = false;

@@ -133,7 +133,7 @@ public final class Database implements Store {
                         }
                     }
                 }
-                problems.add(problem(protocol, task, candidates, failures));
+                problems.add(problem(protocol, candidates, failures));
             }
         }
         if (problems.isEmpty()) {
@@ -151,8 +151,7 @@ public final class Database implements Store {
     }
 
     /** Why none of these logins could write. */
-    private static IOException problem(
-            Protocol protocol, RunningTask task, List<Login> logins, List<Failure> failures) {
+    private static IOException problem(Protocol protocol, List<Login> logins, List<Failure> failures) {
         Failure last = failures.get(failures.size() - 1);
         if (last.kind() == Failure.Kind.UNAVAILABLE) {
             return last;

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 
 /** MySQL and MariaDB: a table in the job's database, or in one of Nonet's own if the job names none. */
 final class MySql implements Protocol {
     private static final int NO_DATABASE = 1049;
     private static final int NO_TABLE = 1146;
+    private static final int READ_ONLY = 1290;
 
     @Override
     public String name() {
@@ -64,6 +66,15 @@ final class MySql implements Protocol {
                 return error.getErrorCode() == NO_TABLE || error.getErrorCode() == NO_DATABASE;
             }
 
+            /** Root may write to a server that is read-only, and would so make a replica differ from its primary. */
+            @Override
+            public void write(long number) throws SQLException {
+                if (!Set.of("0", "OFF").containsAll(column("SELECT @@read_only"))) {
+                    throw new SQLException("read_only", "HY000", READ_ONLY);
+                }
+                super.write(number);
+            }
+
             @Override
             void create(String table) throws SQLException {
                 if (isOwn) {
@@ -101,7 +112,7 @@ final class MySql implements Protocol {
             case 1040, 1203 -> Failure.unavailable("too many connections");
             case 1129 -> Failure.rejected("the server blocks Nonet's address after connections without a login");
             case 1021, 1114 -> Failure.full();
-            case 1290, 1792, 1836 -> Failure.readOnly();
+            case READ_ONLY, 1792, 1836 -> Failure.readOnly();
             case 1044, 1142 -> Failure.notAllowed();
             case 3159 -> Failure.rejected("the server requires TLS");
             default -> Failure.rejected("the server answered with error " + code);

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
 
@@ -44,6 +45,8 @@ final class HttpRecords implements Store {
     private final Map<ServiceRequest, Long> named = new ConcurrentHashMap<>();
     /** Whether an answer must have the record's number. Else its status tells. */
     private volatile boolean needsNumber;
+    /** How often an answer has the number of a record that is not there, since it repeats the question. */
+    private volatile long echoes;
 
     /** @param like has the headers of the service's check, and whether it uses TLS */
     HttpRecords(RecordRequests requests, Call like, ProbeClient client) {
@@ -65,9 +68,16 @@ final class HttpRecords implements Store {
             needsNumber = has(answer, FIRST);
             long unwritten = NUMBERS - 1;
             ServiceRequest ofNothing = filled(requests.read(), unwritten, any -> text(unwritten));
-            if (!needsNumber && session.isAnswered(ofNothing)) {
+            Optional<String> nothing = session.goodAnswer(ofNothing);
+            if (!needsNumber && nothing.isPresent()) {
                 throw new BadAnswer("the read also succeeds for a record that nobody wrote, and its answer lacks {n}");
             }
+            long repeated = nothing.map(body -> times(body, unwritten)).orElse(0L);
+            if (needsNumber && times(answer, FIRST) <= repeated) {
+                throw new BadAnswer(
+                        "the read also answers with {n} for a record that nobody wrote, so put {n} into the record's value");
+            }
+            echoes = repeated;
             if (!needsNumber) {
                 session.write(unwritten - 1);
                 if (!Objects.equals(named.get(requireNonNull(reads.get(FIRST))), FIRST)) {
@@ -92,7 +102,13 @@ final class HttpRecords implements Store {
     }
 
     private boolean has(String answer, long number) {
-        return answer.contains(text(number));
+        return times(answer, number) > echoes;
+    }
+
+    private long times(String answer, long number) {
+        String wanted = text(number);
+        return IntStream.iterate(answer.indexOf(wanted), at -> at >= 0, at -> answer.indexOf(wanted, at + 1))
+                .count();
     }
 
     private ServiceRequest filled(ServiceRequest request, long number, Function<MatchResult, String> fromAnswer) {
@@ -170,9 +186,11 @@ final class HttpRecords implements Store {
         }
 
         /** A name that is made up may well get another error than 404. */
-        private boolean isAnswered(ServiceRequest read) throws IOException {
+        private Optional<String> goodAnswer(ServiceRequest read) throws IOException {
             try (Response response = send(read)) {
-                return response.isSuccessful();
+                return response.isSuccessful()
+                        ? Optional.of(response.peekBody(LONGEST_ANSWER).string())
+                        : Optional.empty();
             }
         }
 

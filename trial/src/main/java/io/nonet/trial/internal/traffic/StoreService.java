@@ -113,9 +113,11 @@ final class StoreService {
                 return hopeful ? now.notRead() : Optional.empty();
             }
             boolean mayLag = usuallyListed > 1 || writer.isEmpty() || probe.isChosen();
-            return mayLag
-                            && now.lost() + now.notEverywhere() > 0
-                            && timeline.since(lastProgress.get()).compareTo(WITHOUT_PROGRESS) < 0
+            boolean mayCatchUp = mayLag && timeline.since(lastProgress.get()).compareTo(WITHOUT_PROGRESS) < 0;
+            // A leader that was cut off stays listed until it learns of its successor.
+            boolean hasTwoLeaders = listed.get().size() > usuallyListed
+                    && writer.filter(WriteClient::hasOneWriter).isPresent();
+            return (mayCatchUp || hasTwoLeaders) && now.lost() + now.notEverywhere() > 0
                     ? Optional.of("not every instance has them all")
                     : Optional.empty();
         });

@@ -91,6 +91,7 @@ final class Stores implements AutoCloseable {
                         .noneMatch(group -> found.keySet().stream().anyMatch(other -> other.reaches(group))))
                 .forEach(probe -> refused.put(
                         probe, "another program has its port, and the server beside that has no port of the group"));
+        List.copyOf(found.keySet()).forEach(this::demoteIfItCopies);
         settle("the replicas have a first record", TO_REPLICATE, readOnly.keySet(), this::findPrimary)
                 .keySet()
                 .forEach(probe -> refused.put(
@@ -320,6 +321,24 @@ final class Stores implements AutoCloseable {
                 Optional.empty(),
                 way(probe),
                 listed(probe));
+    }
+
+    /** A replica may take writes, too. It has the first record of its primary, which lacks the replica's. */
+    private void demoteIfItCopies(ServiceProbe probe) {
+        StoreService own = requireNonNull(found.get(probe));
+        String protocol = own.ledger.store().protocol();
+        boolean isReplica = own.writer.isPresent()
+                && servers.containsKey(probe)
+                && found.entrySet().stream()
+                        .filter(other -> other.getValue().writer.isPresent()
+                                && !other.getKey().service().equals(probe.service()))
+                        .filter(other ->
+                                other.getValue().ledger.store().protocol().equals(protocol))
+                        .anyMatch(other -> copies(probe, other.getValue()) && !copies(other.getKey(), own));
+        if (isReplica) {
+            found.remove(probe);
+            readOnly.put(probe, protocol);
+        }
     }
 
     /** Returns why a service that takes no writes is not known to copy one that does. */

@@ -120,13 +120,21 @@ public final class Causes {
     }
 
     private void restartsByChecks() {
+        boolean isInGroup = group.block().services().stream()
+                .flatMap(service -> service.checks().stream())
+                .anyMatch(check -> check.restartLimit().isPresent());
+        String remedy = (isInGroup
+                        ? "The grace of a service in the group counts from the start of the allocation, so a longer one helps only at"
+                                + " first. Move the service into the task, or raise the limit."
+                        : "Raise its grace or limit.")
+                + " Check only what a restart can mend.";
         events.restarts("healthcheck").stream()
                 .findFirst()
                 .ifPresent(one -> found(
                         one.task(),
                         FindingType.CHECK_RESTART.finding("Nomad restarted " + one.subject() + " by its check_restart ("
                                 + one.event().displayMessage()
-                                + "). Raise its grace or limit, and check only what a restart can mend.")));
+                                + "). " + remedy)));
     }
 
     /** The first task that ended by itself or could not start, and the first that Nomad did not restart. */

@@ -104,6 +104,7 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
         String records = findings.stream()
                 .filter(FindingType.WRITES::matches)
                 .map(Finding::text)
+                .distinct()
                 .collect(Collectors.joining(" "));
         return Optional.of(new Claim(
                 Claim.KEEPS_DATA,

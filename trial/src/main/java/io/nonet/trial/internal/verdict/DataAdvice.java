@@ -6,6 +6,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.Disk.Sign;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -44,6 +45,7 @@ final class DataAdvice {
             found.volume(
                     new Home(task, NEW_FOLDER),
                     "",
+                    true,
                     "Task " + task + " has no place for data that outlives its container. Let it keep its files in "
                             + NEW_FOLDER + ".");
         }
@@ -57,12 +59,14 @@ final class DataAdvice {
                 .filter(file -> file.isInContainer() && !file.task().isEmpty())
                 .toList();
         List<Home> homes = inContainers.stream().map(Home::of).distinct().toList();
+        boolean isInUse = inContainers.stream()
+                .anyMatch(file -> file.has(Sign.OPEN) || file.has(Sign.MAPPED) || file.has(Sign.SYNCED));
         boolean migrates = group.block().disk().migrates();
         if (homes.size() == 1 && migrates && wasStopped) {
             allocationData(homes.get(0));
         } else {
-            homes.forEach(
-                    home -> volume(home, homes.size() == 1 ? "" : "-" + (homes.indexOf(home) + 1), home.problem()));
+            homes.forEach(home ->
+                    volume(home, homes.size() == 1 ? "" : "-" + (homes.indexOf(home) + 1), isInUse, home.problem()));
         }
         List<Place> places = leftBehind.stream()
                 .filter(file -> !file.isInContainer() || file.task().isEmpty())
@@ -98,13 +102,32 @@ final class DataAdvice {
         }
     }
 
-    private void volume(Home home, String suffix, String problem) {
+    /** @param isInUse whether a program works on the files, so that two instances must not share them */
+    private void volume(Home home, String suffix, boolean isInUse, String problem) {
         String source = group.name() + "-data" + suffix;
+        boolean isForEach = group.count() > 1 && isInUse && !group.isSystem();
+        String where;
+        if (group.isSystem()) {
+            where = "Each client needs host_volume \"" + source
+                    + "\" in its configuration, with a folder that the task's user can write to.";
+        } else if (isForEach && group.block().update().canary().orElse(0) > 0) {
+            // Nomad refuses per_alloc beside canaries.
+            findings.add(FindingType.DATA_STAYS.finding(
+                    problem + " Give each instance a volume of its own with per_alloc, and remove the canary."));
+            return;
+        } else if (isForEach) {
+            where = "Each instance needs one of its own, from host_volume \"" + source
+                    + "[0]\" on, in the configuration of a client, with a"
+                    + " folder that the task's user can write to; it then runs only there.";
+        } else {
+            where = "One client needs host_volume \"" + source
+                    + "\" in its configuration, with a folder that the task's user can write to;"
+                    + " the group then runs only there."
+                    + (group.count() > 1 ? " To run it on several, that folder must be shared storage." : "");
+        }
         advice.add(new Advice(
                 "volume",
-                problem + " A host volume outlives the container. One client needs host_volume \"" + source
-                        + "\" in its configuration, with a folder that the task's user can write to; the group then runs only there."
-                        + (group.count() > 1 ? " Each instance needs a volume of its own." : "")
+                problem + " A host volume outlives the container. " + where
                         + group.block().volumes().stream()
                                 .filter(own -> !own.isReadOnly())
                                 .findFirst()
@@ -115,7 +138,7 @@ final class DataAdvice {
                 group "%1$s" {
                   volume "%2$s" {
                     type   = "host"
-                    source = "%2$s"
+                    source = "%2$s"%5$s
                   }
                   task "%3$s" {
                     volume_mount {
@@ -123,7 +146,12 @@ final class DataAdvice {
                       destination = "%4$s"
                     }
                   }
-                }""".formatted(group.name(), source, home.task(), home.destination()),
+                }""".formatted(
+                                group.name(),
+                                source,
+                                home.task(),
+                                home.destination(),
+                                isForEach ? "\n\n    per_alloc = true" : ""),
                 Findings.location(group.origin())));
     }
 

@@ -19,7 +19,7 @@ public final class DataFiles {
     private static final Pattern CACHE = Pattern.compile("(?i).*cache.*");
     private static final Pattern DISPOSABLE = Pattern.compile(CACHE + "|(?:.*/)?(?:tmp|temp)/.*|.*\\.tmp");
     private static final Pattern TEMPORARY = Pattern.compile("^(?:/var)?/tmp/");
-    private static final Pattern DATABASE = Pattern.compile("(?i).*\\.(?:db|sqlite3?|rdb|mdb)");
+    private static final Pattern NUMBERED = Pattern.compile(".*\\d{4}[^/]*");
     private static final Pattern OUTPUT =
             Pattern.compile("(?i)(?:.*/)?logs?/.*|.*\\.(?:out|err)|.*(?:access|error|debug|std)[^/]*log[^/]*");
     /** Where data is kept, such a file may be the journal of a database. */
@@ -62,6 +62,13 @@ public final class DataFiles {
                 .forEach((key, file) ->
                         weights.put(key, weigh(file, atStart.files().get(key))));
         weighPiles(getsWrites);
+        // A next process looks for its state under a name that it knows. One with the time in it is more likely a dump
+        // or a report.
+        disk.files().forEach((key, file) -> {
+            if (file.has(Sign.AT_STOP) && matches(NUMBERED, file)) {
+                weights.put(key, Weight.UNSURE);
+            }
+        });
         List<File> live = disk.files().entrySet().stream()
                 .filter(entry -> weight(entry.getKey()) == Weight.LIVE)
                 .map(Map.Entry::getValue)
@@ -77,24 +84,33 @@ public final class DataFiles {
         });
     }
 
-    /** Files that requests leave count wherever they lie. Only a cache that reads have filled does not. */
+    /** Files that requests or a stop leave count wherever they lie. Only a cache that reads have filled does not. */
     private void weighPiles(boolean getsWrites) {
         Map<String, File> added = new HashMap<>(disk.files());
         added.entrySet()
-                .removeIf(entry -> atStart.files().containsKey(entry.getKey())
+                .removeIf(entry -> (atStart.files().containsKey(entry.getKey())
+                                && !entry.getValue().has(Sign.AT_STOP))
                         || weight(entry.getKey()) == Weight.NOTHING
-                        || entry.getValue().has(Sign.LOG)
-                        || matches(OUTPUT, entry.getValue())
-                        || matches(LOG, entry.getValue())
+                        || isLog(entry.getValue())
                         || (!getsWrites && matches(CACHE, entry.getValue())));
         Function<File, List<?>> pile = file -> List.of(file.storage(), matches(CACHE, file));
         Map<List<?>, Long> sizes = added.values().stream().collect(Collectors.groupingBy(pile, Collectors.counting()));
         added.forEach((key, file) -> {
             Weight least = getsWrites && !matches(CACHE, file) ? Weight.DATA : Weight.UNSURE;
-            if (sizes.getOrDefault(pile.apply(file), 0L) >= PILE && !weight(key).isAtLeast(least)) {
+            if ((file.has(Sign.AT_STOP) || sizes.getOrDefault(pile.apply(file), 0L) >= PILE)
+                    && !weight(key).isAtLeast(least)) {
                 weights.put(key, least);
             }
         });
+    }
+
+    private static boolean isLog(File file) {
+        return file.has(Sign.LOG) || matches(OUTPUT, file) || matches(LOG, file);
+    }
+
+    /** Whether a file that a program writes when it stops may be what it had in its memory. */
+    public static boolean mayBeState(File file) {
+        return weigh(file, null) != Weight.NOTHING && !isLog(file) && !matches(CACHE, file);
     }
 
     Weight weight(String key) {
@@ -158,7 +174,7 @@ public final class DataFiles {
             return hasGrown || file.has(Sign.OPEN) ? Weight.UNSURE : Weight.DISPOSABLE;
         }
         boolean hasChanged = earlier == null || !earlier.hasContentOf(file);
-        if (isPlaceForData(file) || matches(DATABASE, file)) {
+        if (isPlaceForData(file)) {
             return hasChanged || file.place() == Place.VOLUME ? Weight.DATA : Weight.UNSURE;
         }
         // A new file in a container may be an upload, or compiled code. One that is overwritten may be a state, or a

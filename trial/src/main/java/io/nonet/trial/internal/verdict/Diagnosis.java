@@ -12,6 +12,7 @@ import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
  * @param checkFailed whether the user's check counts as failed in this round
  */
 record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean hasSuffered, boolean checkFailed) {
+    /** Clients ask several times in this time. */
+    private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+
     Causes causes() {
         Group group = seen.group();
         Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
@@ -49,6 +53,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
             }
         }
         ofUpdate().ifPresent(causes.findings::add);
+        traffic().forEach(some -> new StoreCauses(round, seen, some)
+                .find(hasSuffered)
+                .filter(any -> ofUpdate().isEmpty())
+                .ifPresent(causes.findings::add));
         cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
         GroupData data = new GroupData(round, seen);
@@ -119,6 +127,13 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         // Its peers do not answer in place of a writer that is no longer listed.
         boolean hasOneWriter =
                 traffic().stream().anyMatch(some -> round.answering(some) < round.instances(some.probe()));
+        // Else some instance has served all the time, however many Nomad has stopped at once.
+        boolean wasDown = instances() == 1
+                || seen.down().isPresent()
+                || round.downFor(seen).compareTo(NOTICEABLE) > 0
+                || traffic().isEmpty()
+                || traffic().stream()
+                        .anyMatch(some -> some.requests().failed().stream().anyMatch(Requests::foundNoInstance));
         Optional<Advice> longerDelay = cutOff().stream()
                 .max(Comparator.comparing(SlowAnswers::answer))
                 .map(slow -> slow.longerDelay(seen.group()));
@@ -129,6 +144,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                                         || !change.stanza().equals("shutdown_delay"))
                                 .filter(change ->
                                         !hasOneWriter || !change.stanza().equals("shutdown_delay"))
+                                .filter(change -> wasDown || !change.stanza().equals("update"))
                                 .filter(change ->
                                         !isPinned || !Set.of("count", "spread").contains(change.stanza())))
                 .toList();
@@ -182,6 +198,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                         .allMatch(some ->
                                 some.writes().isEmpty() && some.noWrites().isEmpty())
                 && !seen.disks().wroteData()
+                && seen.disks().atStop().stream().allMatch(round.limits()::isInCache)
                 && !checkFailed
                 && !JobAdvice.keepsDataOrWorksAlone(seen.group().block());
     }

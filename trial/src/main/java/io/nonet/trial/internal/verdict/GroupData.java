@@ -13,6 +13,7 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import io.nonet.trial.internal.verdict.DataLoss.Evidence;
 import io.nonet.trial.internal.verdict.DataLoss.Fate;
@@ -85,11 +86,18 @@ final class GroupData {
         return !isAllCache
                 && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
                         || !unnamedVolumes().isEmpty()
+                        || !atStop().isEmpty()
                         || round.trafficOf(group).stream()
                                 .filter(some -> !isCache(some.probe().service()))
                                 .anyMatch(some -> some.probe().asksForChanges()
                                         || some.writes().isPresent()
                                         || some.noWrites().isPresent()));
+    }
+
+    private List<String> atStop() {
+        return disks.atStop().stream()
+                .filter(path -> !round.limits().isInCache(path))
+                .toList();
     }
 
     private List<String> unnamedVolumes() {
@@ -134,8 +142,24 @@ final class GroupData {
     /** @param checkPassed whether the user's check passed afterwards */
     List<Finding> findings(boolean checkPassed) {
         List<Finding> findings = new ArrayList<>();
-        written.forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some, writes))));
+        // A proxy that shows all records of the server beside it adds nothing.
+        written.stream()
+                .filter(some -> some.probe().call().protocol() == ServiceProbe.Protocol.WRITES
+                        || !some.writes().flatMap(Writes::areAllThere).orElse(false)
+                        || written.stream()
+                                        .filter(other -> other.probe()
+                                                .service()
+                                                .equals(some.probe().service()))
+                                        .count()
+                                == 1)
+                .forEach(some -> some.writes().ifPresent(writes -> findings.add(judge(some, writes))));
         findings.addAll(files.findings(group, evidence(checkPassed)));
+        if (mayHaveState() && !atStop().isEmpty() && !isKept().orElse(false)) {
+            findings.add(
+                    FindingType.WRITES_AT_STOP.finding(
+                            "When it is told to stop, " + group + " writes " + Phrases.some(atStop())
+                                    + ". So it may keep state in its memory, which a crash loses and a second instance does not share."));
+        }
         if (mayHaveState()
                 && isKept().isEmpty()
                 && files.data().isEmpty()
@@ -180,6 +204,9 @@ final class GroupData {
 
     /** Adds what would have kept the data. */
     void explain(Causes causes) {
+        if (round.impact().has(Trait.CUTS_PEERS)) {
+            return;
+        }
         boolean wasStopped = round.impact().stopsInstances();
         // A volume keeps no two instances alike, and a replica gets its records from its primary.
         if ((!written.isEmpty()

@@ -123,6 +123,21 @@ public final class RoundJudge {
                 && !Findings.anyFailure(CheckJudge.findings(round));
     }
 
+    /** The groups that are advised a second instance, if the jobs are back. */
+    public static List<Group> advisedASecond(RoundRecord round) {
+        List<Group> groups = new ArrayList<>();
+        for (JobRecord job : areServing(round) ? round.jobs() : List.<JobRecord>of()) {
+            List<Advice> advice = new RoundJudge(round, job).verdict().advice();
+            job.groups().stream()
+                    .map(GroupRecord::group)
+                    .filter(group -> advice.stream()
+                            .anyMatch(one -> one.stanza().equals("count")
+                                    && one.location().equals(Findings.location(group.origin()))))
+                    .forEach(groups::add);
+        }
+        return groups;
+    }
+
     /** Whether the jobs are healthy and answer, whatever else they did wrong. */
     public static boolean areServing(RoundRecord round) {
         return round.jobs().stream().allMatch(job -> job.unhealthy().isEmpty())
@@ -186,6 +201,8 @@ public final class RoundJudge {
                 Causes causes = diagnosis.causes();
                 add(seen.group().origin(), causes.findings);
                 advice.addAll(causes.advice);
+            } else {
+                add(seen.group().origin(), new Footing(round, seen).notes());
             }
             advice.addAll(diagnosis.advice(hasFailed));
             Downtime.of(round, seen, lackedAService(seen.group()))

@@ -26,7 +26,7 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
     /** Empty if none applies. */
     Optional<Finding> find() {
         return round.impact().has(Trait.UPDATES) && !round.impact().has(Trait.BREAKS_RELEASE)
-                ? updatedTogether().or(this::brokenByPrestart)
+                ? updatedTogether().or(this::brokenByPrestart).or(this::noWayBack)
                 : Optional.empty();
     }
 
@@ -80,6 +80,20 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
                 + Phrases.count(errors.size(), "request") + " with "
                 + errors.get(0).error().orElseThrow()
                 + " after the prestart task " + prestart.get().task() + " of their replacement had run."));
+    }
+
+    /** The old version has answered the same requests before the release, or the trial would not have got here. */
+    private Optional<Finding> noWayBack() {
+        return round.trafficOf(seen.group()).stream()
+                .filter(some -> round.impact().has(Trait.GOES_BACK)
+                        && some.stillFailing().isPresent())
+                .flatMap(some -> some.requests().failed().stream())
+                .reduce((earlier, later) -> later)
+                .filter(Requests::isAnswered)
+                .map(last -> FindingType.OLD_VERSION_BROKEN.finding("The old version of " + seen.group()
+                        + " worked before the release, and now answers with "
+                        + last.error().orElseThrow()
+                        + ". The new one has changed something that outlasts it, such as the schema of a database."));
     }
 
     private boolean isPrestart(String name) {

@@ -2,11 +2,13 @@
 #
 #   processes                                the id of each allocation that has a live process
 #   files ID SINCE MOVES TRACE [HOST_PATH…]  "storage NAME" for each storage that an allocation uses;
-#                                            "file PLACE STORAGE SIZE CHECKSUM KEY PATH TASK FOLDER SIGNS" for each file in them that
-#                                            was written since SINCE;
+#                                            "file PLACE STORAGE SIZE CHECKSUM KEY PATH TASK FOLDER SIGNS TIME" for each file in them
+#                                            that was written since SINCE;
 #                                            "cut PLACE FOLDER KEY" if it left out that key, and all that come later level by level;
 #                                            "unnamed PATH" for each volume of an image at which nothing else is mounted;
 #                                            "host TASK NAME" for each container, and "shell TASK" if a shell runs the task's program
+#   watch ID SINCE MOVES 0 [HOST_PATH…]      returns at once, and looks at the same files in the moment in which the tasks have ended
+#   watched ID SINCE                         the "file" lines of that look, for what was written since SINCE
 #
 # A storage has the same name for two allocations on a node only if they share its files. If MOVES is 1, the allocation's disk may move
 # to its replacement: a file that moves with it keeps its key. For TRACE seconds it watches which files the tasks sync. Disk.java
@@ -16,13 +18,14 @@ use warnings;
 use Config;
 use Cwd 'abs_path';
 use Digest::MD5 'md5_hex';
-use Fcntl;
+use Fcntl qw(:DEFAULT :flock);
 use List::Util qw(first max);
-use Time::HiRes qw(clock_gettime lstat time);
+use Time::HiRes qw(clock_gettime lstat sleep time);
 
 my $ALLOCATIONS = '/var/lib/nomad/alloc';
 my $ID = qr/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 my $MARK = '.nonet-disk';
+my $LAST_LOOK = '.nonet-last-look';
 my $MAX_FILES = 2000;
 my $MAX_VISITS = 50000;
 my $SYSTEM = qr{^(?:bin|dev|etc|lib\w*|proc|run|sbin|sys|usr/(?:bin|include|lib\w*|sbin|share))$};
@@ -222,7 +225,7 @@ sub storage {
             my @signs = (keys %{$signs{$inode} // {}}, signs_of_content($bytes),
                 $task ? signs_of_times($full, $task->{start}, @status[8, 9]) : ());
             my $home = $is{home} ? $is{home}->($path) : $shown;
-            line('file', @is{qw(place name)}, $status[7], md5_hex($bytes), "$key$tail", "$shown$tail", $name, $home, "@signs");
+            line('file', @is{qw(place name)}, $status[7], md5_hex($bytes), "$key$tail", "$shown$tail", $name, $home, "@signs", $status[9]);
         }
     }
     line('cut', $is{place}, $key, "$key/$paths[0]") if @paths;
@@ -232,6 +235,7 @@ sub storage {
 sub mounts {
     my ($task) = @_;
     return if !$task || !$task->{is_isolated};
+    return @{$task->{mounts}} if $task->{mounts};
     my @mounts;
     for (split /\n/, content("/proc/$task->{pid}/mountinfo")) {
         my %mount;
@@ -298,10 +302,11 @@ sub container {
 
 # What is mounted into the tasks that have a file system of their own, and that file system if it is a container's.
 sub volumes {
+    my @which = @_;
     my %of_node = map { inode($_) => 1 } grep { -e }
         qw(/ /etc /run /usr /var /var/lib /var/lib/consul /var/lib/docker /var/lib/nomad /var/log), $ALLOCATIONS;
     my %seen;
-    for my $task (@tasks{sort keys %tasks}) {
+    for my $task (@which) {
         my @mounts = mounts($task) or next;
         for (@mounts) {
             my ($source, $point) = @$_{qw(source point)};
@@ -317,13 +322,59 @@ sub volumes {
     }
 }
 
+sub host_paths {
+    storage(place => 'host-path', name => 'path ' . (abs_path($_) // $_), folder => $_, shown => $_) for @host_paths;
+}
+
+# Nomad removes a container some tenths of a second after its end. Until then its open root and mount namespace keep its files within
+# reach.
+sub watch {
+    open my $look, '>>', "$ALLOCATIONS/$id/$LAST_LOOK" or return;
+    flock $look, LOCK_EX | LOCK_NB or return;
+    truncate $look, 0;
+    select $look;
+    find_tasks();
+    for my $task (values %tasks) {
+        $task->{mounts} = [mounts($task)];
+        next if !$task->{is_isolated};
+        open my $root, '<', "$task->{root}/." and open my $namespace, '<', "/proc/$task->{pid}/ns/mnt" or next;
+        @$task{qw(root held)} = ('/proc/self/fd/' . fileno $root, [$root, $namespace]);
+    }
+    return if fork // 1;
+    setpgrp;
+    open $_, '+<', '/dev/null' for *STDIN, *STDOUT, *STDERR;
+    $| = 1;
+    for (my @running = values %tasks; @running; sleep 0.02) {
+        my @ended = grep { !kill 0, $_->{pid} } @running or next;
+        for my $task (grep { $_->{held} } @ended) {
+            volumes($task);
+            close $_ for @{$task->{held}};
+        }
+        @running = grep { my $task = $_; !grep { $_ == $task } @ended } @running;
+    }
+    own_disk();
+    host_paths();
+}
+
+# The watcher has the lock until it is done.
+sub watched {
+    open my $look, '<', "$ALLOCATIONS/$id/$LAST_LOOK" or return;
+    my $deadline = time + 10;
+    sleep 0.05 until flock($look, LOCK_SH | LOCK_NB) || time > $deadline;
+    print grep { /^file\t.*\t([\d.]+)$/ && $1 >= $since } <$look>;
+}
+
 if ($mode eq 'processes') {
     line($_->{allocation}) for processes();
+} elsif ($mode eq 'watch') {
+    watch();
+} elsif ($mode eq 'watched') {
+    watched();
 } else {
     find_tasks();
     find_synced_files() if $trace;
     find_open_files();
     own_disk();
-    volumes();
-    storage(place => 'host-path', name => 'path ' . (abs_path($_) // $_), folder => $_, shown => $_) for @host_paths;
+    volumes(@tasks{sort keys %tasks});
+    host_paths();
 }

@@ -39,7 +39,7 @@ class JobAdviceTest {
             DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1                             |
             DRAINED_CLIENT    | 0 | false | true  | 2 | false | web |                                               |
             DRAINED_CLIENT    | 3 | false | true  | 2 | false | web | 'ShutdownDelay':1                             | kill_timeout
-            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Migrate':{'MaxParallel':2} | migrate
+            DRAINED_CLIENT    | 3 | false | true  | 2 | false |     | 'ShutdownDelay':1,'Migrate':{'MaxParallel':2} |
             DRAINED_CLIENT    | 3 | false | true  | 1 | true  |     | 'ShutdownDelay':1                             | count
             DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1                             | spread
             DRAINED_CLIENT    | 3 | true  | true  | 2 | true  |     | 'ShutdownDelay':1,'Spreads':[{}]              |

@@ -153,6 +153,7 @@ class DiskReaderTest {
                 Map.of(ALLOCATION.id(), first),
                 List.of(new DiskRecord.Change(List.of(before), List.of(after))),
                 true,
+                Set.of(),
                 Optional.empty()));
     }
 

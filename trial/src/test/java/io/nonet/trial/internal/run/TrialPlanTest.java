@@ -39,6 +39,7 @@ class TrialPlanTest {
                         "release",
                         "rollback",
                         "unhealthy-release",
+                        "isolated-member",
                         "lost-datacenter",
                         "slow-dependency",
                         "lost-dependency",

@@ -65,6 +65,7 @@ class HttpRecordsTest {
                         yield Optional.of(path.equals("/json") ? "{\"file\":{\"id\":\"" + name + "\"}}" : name + "\n");
                     }
                     case "GET /all" -> Optional.of(String.join(",", kept.values()));
+                    case "GET /echo" -> Optional.of(path + " = " + kept.get(path.replace("echo", "files")));
                     case "GET /page" -> Optional.of("Welcome");
                     case "GET /search" -> Optional.of(kept.getOrDefault(path.replace("search", "files"), "nothing"));
                     default -> Optional.ofNullable(kept.get(path));
@@ -79,6 +80,7 @@ class HttpRecordsTest {
             strings = {
                 "PUT /files/{n} hello -> GET /files/{n}",
                 "PUT /files/{n} a -> b {n} -> GET /search/{n}",
+                "PUT /files/{n} {n} -> GET /echo/{n}",
                 "POST /files hello -> GET /files/{answer}",
                 "POST /files hello -> GET {location}",
                 "web POST /json {\"n\": {n}} -> GET /files/{answer.file.id}",
@@ -119,6 +121,7 @@ class HttpRecordsTest {
     @ValueSource(
             strings = {
                 "PUT /files/{n} hello -> GET /page/{n}",
+                "PUT /files/{n} hello -> GET /echo/{n}",
                 "PUT /files/{n} hello -> GET /other/{n}",
                 "PUT /other/{n} hello -> GET /files/{n}",
                 "PUT /files/{n} hello -> GET /all",

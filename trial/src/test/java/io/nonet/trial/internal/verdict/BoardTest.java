@@ -93,7 +93,9 @@ class BoardTest {
     /** Those that count: a trial drops a round that it repeats, and a shared one whose disturbances it then runs alone. */
     private static List<RoundRecord> rounds(String name) throws IOException {
         Path file = SAVED.resolve(name + ".json.gz");
-        assertThat(file).as("run bench/verdicts --no-fix --save bench/cases %s", name).exists();
+        assertThat(file)
+                .as("run bench/verdicts --no-fix --save bench/cases %s", name)
+                .exists();
         ObjectMapper plain = new ObjectMapper();
         Map<List<?>, RoundRecord> latest = new LinkedHashMap<>();
         try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
@@ -121,16 +123,16 @@ class BoardTest {
     /** What the judge adds to the command's text, on one line. The hints of the cases must keep to this. */
     private static String text(List<JobTried> results) {
         List<String> parts = new ArrayList<>();
-        parts.add("Result: "
-                + List.of("survived", "not survived", "inconclusive").get(exitCode(results)) + ".");
+        parts.add(
+                "Result: " + List.of("survived", "not survived", "inconclusive").get(exitCode(results)) + ".");
         for (JobTried result : results) {
             result.details().orElseThrow().singles().forEach(single -> single.withData()
                     .ifPresent(kept -> parts.add(
                             "Group " + single.group() + " came back " + (kept ? "with" : "without") + " its data.")));
             result.findings().stream().map(Finding::text).forEach(parts::add);
             result.advice()
-                    .forEach(advice ->
-                            parts.add("Change " + advice.stanza() + " in the file: " + advice.why() + " " + advice.lines()));
+                    .forEach(advice -> parts.add(
+                            "Change " + advice.stanza() + " in the file: " + advice.why() + " " + advice.lines()));
         }
         return String.join(" ", parts).replaceAll("\\s+", " ");
     }

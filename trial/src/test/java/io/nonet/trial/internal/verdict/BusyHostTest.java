@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -158,7 +159,7 @@ class BusyHostTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                new DiskRecord(Map.of(), List.of(), false, Optional.empty()));
+                new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty()));
         Optional<String> other = Optional.ofNullable(failure);
         List<Trouble> troubles = spans(busy).stream()
                 .map(span -> new Trouble("busy", span[0], span[1], false))

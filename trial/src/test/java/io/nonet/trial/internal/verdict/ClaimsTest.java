@@ -3,18 +3,26 @@ package io.nonet.trial.internal.verdict;
 import static io.nonet.trial.internal.verdict.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What makes a yes, in rounds that are made up. */
 class ClaimsTest {
@@ -118,6 +127,101 @@ class ClaimsTest {
                         .verdict()
                         .verdict())
                 .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KILLS_TASK, one-writer", "CUTS_PEERS, split-brain"})
+    void aStoreWithOneWriterIsToldWhyItsReplicasDidNotKeepItsWrites(Trait trait, String cause) {
+        JobTried result = new TestingRound(Impact.of(Kind.CRASH, trait))
+                .group(WITH_PEERS)
+                .traffic(tenSeconds(TCP.writing("Redis"), ""), writes("db", 5, 0, true), Optional.empty())
+                .verdict();
+
+        assertThat(result.findings())
+                .filteredOn(finding -> finding.kind().equals(Finding.CAUSE))
+                .map(Finding::id)
+                .containsExactly(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/tmp/state, answers failed;keeps-data not-shown, false", "'', answers failed, true"})
+    void aProgramThatWritesWhenItStopsGetsNoSecondInstance(String path, String claims, boolean isAdvised) {
+        Group single = TestingGroups.of(TestingJob.job("{'Name':'g','Count':1," + SERVICE + "}"), 1, "1.6.3");
+        DiskRecord disks =
+                new DiskRecord(Map.of(), List.of(), false, path.isEmpty() ? Set.of() : Set.of(path), Optional.empty());
+        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+                .group(single, disks)
+                .requests(tenSeconds(HTTP, "timeout", 1, 2, 3, 4, 5, 6, 7));
+
+        assertThat(claims(round)).containsExactly(claims.split(";", -1));
+        assertThat(RoundJudge.advisedASecond(round.record())).hasSize(isAdvised ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "5, false"})
+    void aReplicaIsStaleOnlyIfItsPrimaryHasTheRecords(int lostByPrimary, boolean isStale) {
+        JobTried result = update(GROUP)
+                .traffic(tenSeconds(TCP.writing("MySQL"), ""), writes("db", lostByPrimary, 0, false), Optional.empty())
+                .traffic(tenSeconds(TCP.loggingIn("MySQL"), ""), writes("db", 5, 0, false), Optional.empty())
+                .verdict();
+
+        assertThat(result.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(TestingRound.has(result, "stale-replica")).isEqualTo(isStale);
+    }
+
+    @Test
+    void twoMembersThatTakeNoWritesAloneLackAQuorum() {
+        Integer[] failing = {1, 2, 3, 4, 5, 6, 7};
+        TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+                .limits(new Limits(
+                        Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofSeconds(5)), Set.of(), false))
+                .group(WITH_PEERS)
+                .traffic(
+                        tenSeconds(TCP.writing("etcd"), "timeout", failing),
+                        writes("db", 0, 0, false),
+                        Optional.empty());
+
+        assertThat(TestingRound.has(round.verdict(), "no-quorum")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, true", "b, false"})
+    void copiesOnOneClientHaveUsedItsVolumeTwice(String secondClient, boolean isCause) {
+        Group group = TestingGroups.group(SERVICE + ",'Volumes':{'data':{'Type':'host'}}");
+        GroupRecord.Copies copies = new GroupRecord.Copies(List.of("a", secondClient), Duration.ofSeconds(5));
+        GroupRecord seen = new GroupRecord(
+                group,
+                Optional.empty(),
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                true,
+                Optional.empty(),
+                Optional.of(copies),
+                List.of(),
+                TestingRound.NO_FILES);
+        RoundRecord round = update(group)
+                .traffic(tenSeconds(TCP.writing("PostgreSQL"), ""), writes("db", 5, 0, false), Optional.empty())
+                .record();
+
+        assertThat(new StoreCauses(round, seen, round.traffic().get(0)).find(false).map(Finding::id).stream())
+                .isEqualTo(isCause ? List.of("volume-used-twice") : List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fewerAtOnceIsAdvisedOnlyIfNobodyAnswered(boolean isAdvised) {
+        Group hasty = TestingGroups.group(SERVICE + ",'ShutdownDelay':1,'Update':{'MaxParallel':2}");
+        List<Answered> all = new ArrayList<>(tenSeconds(HTTP, "").all());
+        all.add(isAdvised ? Requests.withoutInstance(1) : new Answered("a", 1, Duration.ZERO, "", Optional.of("503")));
+
+        JobTried result = update(hasty)
+                .requests(Requests.of(
+                        HTTP, all.stream(), 0, Duration.ofSeconds(10).toNanos()))
+                .verdict();
+
+        assertThat(result.advice()).hasSize(isAdvised ? 1 : 0);
     }
 
     private static TestingRound update(Group group) {

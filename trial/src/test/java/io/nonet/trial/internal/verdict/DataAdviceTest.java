@@ -27,6 +27,14 @@ class DataAdviceTest {
     }
 
     @Test
+    void instancesShareAVolumeOnlyIfNoneWorksOnItsFiles() {
+        DiskRecord uploads = replaced(container("old", "/db/1 a"), container("old", "/db/1 ab"), container("new"));
+
+        assertThat(lines(PLAIN, IN_CONTAINER, true)).contains("per_alloc");
+        assertThat(lines(PLAIN, uploads, true)).contains("volume_mount").doesNotContain("per_alloc");
+    }
+
+    @Test
     void aDiskThatMovesTakesTheDataOnlyIfNomadStoppedTheInstance() {
         assertThat(lines(MIGRATES, IN_CONTAINER, true)).contains("\"../alloc/data:/db\"");
         assertThat(lines(MIGRATES, IN_CONTAINER, false)).contains("volume_mount");

@@ -37,13 +37,15 @@ class DataLossTest {
             DATA,      alloc/data/orders,       DATED,          a,  ab,  ,  LEFT_BEHIND
             VOLUME,    /srv/db/base,            '',             a,  a,  b,  LEFT_BEHIND
             LOCAL,     local/orders,            OPEN,           a,  ab,  ,  LEFT_BEHIND
-            LOCAL,     local/shop.sqlite,       '',             1,  2,  3,  LEFT_BEHIND
+            LOCAL,     local/shop.sqlite,       SYNCED,         1,  2,  3,  LEFT_BEHIND
             HOST_PATH, /var/tmp/shop/orders,    '',             a,  ab,  ,  LEFT_BEHIND
             OTHER,     /db/pg_wal/0001,         OPEN BINARY,    a,  a,  b,  LEFT_BEHIND
             OTHER,     /tmp/logs/t-0/00.log,    OPEN BINARY,    a,  ab,  ,  LEFT_BEHIND
             OTHER,     /tmp/cache/state.log,    SYNCED,         1,  2,  3,  LEFT_BEHIND
             UNNAMED_VOLUME, /data/heap,         MAPPED BINARY,  a,  a,  b,  LEFT_BEHIND
             DATA,      alloc/data/settings,     '',             a,  a,  b,  MAYBE_LEFT_BEHIND
+            DATA,      alloc/data/1767.profile, AT_STOP,         ,  a,   ,  MAYBE_LEFT_BEHIND
+            OTHER,     /tmp/state,              AT_STOP,         ,  a,   ,  MAYBE_LEFT_BEHIND
             LOCAL,     local/heartbeat,         '',             1,  2,  3,  MAYBE_LEFT_BEHIND
             OTHER,     /app/uploads/7,          BINARY,          ,  a,   ,  MAYBE_LEFT_BEHIND
             OTHER,     /proxy/counters,         MAPPED BINARY,  1,  2,  3,  MAYBE_LEFT_BEHIND

@@ -118,7 +118,7 @@ class RoundJudgeTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                new DiskRecord(Map.of(), List.of(), false, Optional.empty()));
+                new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty()));
         return RoundJudge.verdicts(round(Impact.of(Kind.INDIRECT), List.of(), List.of(seen)))
                 .get(0);
     }
@@ -152,7 +152,7 @@ class RoundJudgeTest {
                                 .filter(any -> i == depth),
                         Optional.empty(),
                         List.of(),
-                        new DiskRecord(Map.of(), List.of(), false, Optional.empty())))
+                        new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty())))
                 .toList();
         List<Answered> requests = IntStream.range(0, 60)
                 .mapToObj(i -> new Answered(

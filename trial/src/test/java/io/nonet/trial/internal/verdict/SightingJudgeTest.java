@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,7 @@ class SightingJudgeTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                new DiskRecord(Map.of(), List.of(), false, Optional.empty()));
+                new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty()));
         return new RoundRecord(
                 "made-up",
                 Impact.of(Kind.OUTAGE),

@@ -49,6 +49,7 @@ final class TestingDisks {
                 Map.of(before.allocation().id(), atStart),
                 List.of(new DiskRecord.Change(List.of(before), List.of(after))),
                 true,
+                Set.of(),
                 Optional.empty());
     }
 

@@ -22,12 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes up a round of one job, which has come back. Its timeline begins at the epoch. */
 final class TestingRound {
-    static final DiskRecord NO_FILES = new DiskRecord(Map.of(), List.of(), false, Optional.empty());
+    static final DiskRecord NO_FILES = new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty());
 
     private final Impact impact;
     private final List<GroupRecord> groups = new ArrayList<>();

@@ -1,0 +1,62 @@
+package io.nonet.scenarios.trial;
+
+import static io.nonet.scenarios.trial.RealServers.advised;
+import static io.nonet.scenarios.trial.RealServers.ofBoard;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.NonetExtension;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Claim;
+import io.nonet.scenarios.SmallTopology;
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Stores with three members. */
+@Tag("trial")
+class RealReplicasIT {
+    @RegisterExtension
+    static final NonetExtension NONET = NonetExtension.builder()
+            .topology(SmallTopology.WITH_TWO_CLIENTS.toBuilder().nomadClients(3).build())
+            .build();
+
+    @BeforeAll
+    static void buildImages() throws IOException, InterruptedException {
+        RealServers.build("etcd", "redis");
+    }
+
+    @Test
+    void etcdLosesNoWriteWhenItsLeaderOrAnotherMemberIsCutOff(Cluster cluster) {
+        TrialResult result = Trial.of(ofBoard("etcd-one-group"))
+                .against(Disturbance.ISOLATED_MEMBER)
+                .run(cluster);
+
+        result.requireSurvived();
+        JobTried tried = result.disturbances().get(0);
+        assertThat(tried.failedRequests().orElseThrow())
+                .as("the writes to a member without a quorum")
+                .isPositive();
+        assertThat(tried.details().orElseThrow().claims()).map(Claim::state).containsExactly(Claim.SHOWN, Claim.SHOWN);
+        assertThat(cluster.timeline().snapshot().values(Observation.Step.class))
+                .map(Observation.Step::description)
+                .filteredOn(step -> step.startsWith("inject "))
+                .satisfies(steps -> assertThat(Set.copyOf(steps)).hasSize(2));
+    }
+
+    @Test
+    void aRedisPrimaryThatIsCutOffAcknowledgesWritesThatAreLost(Cluster cluster) {
+        TrialResult result = Trial.of(ofBoard("redis-failover"))
+                .against(Disturbance.ISOLATED_MEMBER)
+                .maxOutage(RealServers.ANY_OUTAGE)
+                .run(cluster);
+
+        assertThat(RealServers.failures(result)).as(result.reason()).containsExactly("writes-lost");
+        assertThat(result.findings("split-brain")).hasSize(1);
+        assertThat(advised(result)).isEmpty();
+    }
+}

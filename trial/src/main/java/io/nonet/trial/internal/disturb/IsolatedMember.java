@@ -1,0 +1,63 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.TaskPartition;
+import io.nonet.chaos.link.Partition;
+import io.nonet.client.nomad.Allocation;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Cuts a member of a replicated store off from its peers. Callers, Consul and Nomad still reach all of them. */
+final class IsolatedMember implements Disturber {
+    /** By default, Redis Sentinel and Patroni give a primary up after 30 s. */
+    private static final Duration APART = Duration.ofSeconds(40);
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.CRASH, Trait.CUTS_PEERS);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.clientsApart(topology);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(
+                groups, new Members(groups)::hasPeers, "no instances of a service look each other up");
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        List<Group> groups = stage.jobs.groups().stream()
+                .filter(new Members(stage.jobs.groups())::hasPeers)
+                .toList();
+        String client = stage.victims.pickClient(groups::contains).name();
+        List<String> others = stage.jobs.running().stream()
+                .filter(one -> groups.stream().anyMatch(group -> group.has(one)))
+                .map(Allocation::nodeName)
+                .filter(name -> !name.equals(client))
+                .distinct()
+                .sorted()
+                .toList();
+        if (others.isEmpty()) {
+            groups.forEach(group -> stage.notes.notShown(stage.jobs.of(group), "all its members run on " + client));
+            return;
+        }
+        stage.faults.withFault(
+                TaskPartition.drop(Partition.split(List.of(List.of(client), others))),
+                () -> stage.waits.hold("the members were apart for " + APART.toSeconds() + " s", APART));
+    }
+}
