@@ -2,12 +2,13 @@ package io.nonet.observe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
@@ -658,7 +659,7 @@ public sealed interface Observation {
          * @param notChecked what nobody checked
          * @param singles how each group with a single instance fared
          * @param conditions empty in runs of earlier releases
-         * @param claims those that the job makes, in the order of their constants
+         * @param claims those that the job makes, in the order of their constants; none in runs of earlier releases
          */
         public record Details(
                 String job,
@@ -668,10 +669,9 @@ public sealed interface Observation {
                 List<Finding> findings,
                 List<Single> singles,
                 Optional<Conditions> conditions,
-                List<Claim> claims) {
+                @JsonSetter(nulls = Nulls.AS_EMPTY) List<Claim> claims) {
             public Details {
-                // Runs of earlier releases have none.
-                claims = List.copyOf(requireNonNullElse(claims, List.of()));
+                claims = List.copyOf(claims);
                 requireNonNull(conditions, "conditions");
                 requireNonNull(job, "job");
                 requireNonNull(file, "file");
