@@ -63,6 +63,11 @@ public record RoundRecord(
         public ServiceProbe probe() {
             return requests.probe();
         }
+
+        /** Whether records were read back, and each instance had them all. */
+        public boolean hasAllRecords() {
+            return writes.flatMap(Writes::areAllThere).orElse(false);
+        }
     }
 
     /** The same with what is known of the groups' files now. */

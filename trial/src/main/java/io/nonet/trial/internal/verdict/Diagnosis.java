@@ -45,18 +45,17 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
             causes.findings.removeIf(cause -> Findings.isAny(
                     cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED, FindingType.CHECK_RESTART));
         }
+        Optional<Finding> ofUpdate = ofUpdate();
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
                 causes.staleAddresses();
-            } else if (ofUpdate().isEmpty()) {
+            } else if (ofUpdate.isEmpty()) {
                 round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
             }
         }
-        ofUpdate().ifPresent(causes.findings::add);
-        traffic().forEach(some -> new StoreCauses(round, seen, some)
-                .find(hasSuffered)
-                .filter(any -> ofUpdate().isEmpty())
-                .ifPresent(causes.findings::add));
+        ofUpdate.ifPresentOrElse(causes.findings::add, () -> traffic()
+                .forEach(some ->
+                        new StoreCauses(round, seen, some).find(hasSuffered).ifPresent(causes.findings::add)));
         cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
         GroupData data = new GroupData(round, seen);

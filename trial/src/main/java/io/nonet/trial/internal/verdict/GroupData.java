@@ -130,10 +130,7 @@ final class GroupData {
         List<Traffic> ofUser = round.trafficOf(group).stream()
                 .filter(some -> some.probe().asksForChanges())
                 .toList();
-        if (!ofUser.isEmpty()
-                && ofUser.stream()
-                        .allMatch(some ->
-                                some.writes().flatMap(Writes::areAllThere).orElse(false))) {
+        if (!ofUser.isEmpty() && ofUser.stream().allMatch(Traffic::hasAllRecords)) {
             return Evidence.RECORDS_ARE_THERE;
         }
         return round.members().hasPeers(group) ? Evidence.HAS_PEERS : Evidence.NONE;
@@ -145,7 +142,7 @@ final class GroupData {
         // A proxy that shows all records of the server beside it adds nothing.
         written.stream()
                 .filter(some -> some.probe().call().protocol() == ServiceProbe.Protocol.WRITES
-                        || !some.writes().flatMap(Writes::areAllThere).orElse(false)
+                        || !some.hasAllRecords()
                         || written.stream()
                                         .filter(other -> other.probe()
                                                 .service()

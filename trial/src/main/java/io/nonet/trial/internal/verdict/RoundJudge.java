@@ -30,7 +30,6 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Troubles;
-import io.nonet.trial.internal.round.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,7 +125,10 @@ public final class RoundJudge {
     /** The groups that are advised a second instance, if the jobs are back. */
     public static List<Group> advisedASecond(RoundRecord round) {
         List<Group> groups = new ArrayList<>();
-        for (JobRecord job : areServing(round) ? round.jobs() : List.<JobRecord>of()) {
+        for (JobRecord job : round.jobs()) {
+            if (job.groups().stream().noneMatch(seen -> seen.group().block().count() == 1) || !areServing(round)) {
+                continue;
+            }
             List<Advice> advice = new RoundJudge(round, job).verdict().advice();
             job.groups().stream()
                     .map(GroupRecord::group)
@@ -517,7 +519,7 @@ public final class RoundJudge {
         return some.probe().call().protocol() == ServiceProbe.Protocol.WRITES
                 && !some.probe().isChosen()
                 && round.answering(some) > 1
-                && some.writes().flatMap(Writes::areAllThere).orElse(false);
+                && some.hasAllRecords();
     }
 
     /** A single instance that a bad release has replaced excuses only its own outage, and that of the groups that need it. */
