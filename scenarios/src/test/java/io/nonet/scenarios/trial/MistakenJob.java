@@ -52,9 +52,11 @@ record MistakenJob(Mistake mistake, String form) {
         SHORT_KILL_TIMEOUT("kill_timeout", "delay=1s answer=3 graceful=1 killTimeout=1s"),
         NO_CHECK("check", "check=no startUp=2"),
         ALL_UPDATED_AT_ONCE("update", "updates=2 startUp=2"),
-        SLOW_TIMERS("restart interval", "count=1 restartDelay=15s interval=20s startUp=3"),
-        SLOW_REPLACEMENT("reschedule", "count=1 attempts=0 rescheduleDelay=15s"),
-        SINGLE("count", "count=1 restartDelay=15s");
+        SLOW_TIMERS("restart interval", "count=1 restartDelay=28s interval=40s startUp=3"),
+        SLOW_REPLACEMENT("reschedule", "count=1 attempts=0 rescheduleDelay=28s"),
+        SINGLE("count", "count=1 restartDelay=28s"),
+        DRAWN_TO_ONE_CLIENT("spread", "prefers=east"),
+        DRAWN_TO_ONE_DATACENTER("spread", "prefers=west");
 
         private final String stanzas;
         private final String settings;
@@ -105,7 +107,13 @@ record MistakenJob(Mistake mistake, String form) {
                 }
                 reschedule {
                   delay = "@rescheduleDelay"
-                }""";
+                }
+                %s""".formatted(mistake.settings.contains("prefers") ? """
+                affinity {
+                  attribute = "${node.datacenter}"
+                  value     = "@prefers"
+                  weight    = 100
+                }""" : "");
         String text = """
                 job "@name" {
                   type = "%s"
