@@ -75,9 +75,10 @@ record MistakenJob(Mistake mistake, String form) {
         }
     }
 
+    /** With a shorter time-out, all checks fail together when other tests keep the host busy. */
     private static final String SOUND =
             "count=2 delay=2s answer=0 graceful=0 killTimeout=5s check=yes interval=1s startUp=0"
-                    + " updates=1 attempts=2 restartDelay=1s rescheduleDelay=5s";
+                    + " updates=1 attempts=2 restartDelay=1s rescheduleDelay=5s timeout=5s";
 
     String name() {
         return mistake.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + form;
@@ -98,7 +99,7 @@ record MistakenJob(Mistake mistake, String form) {
                   type     = "http"
                   path     = "/health"
                   interval = "@interval"
-                  timeout  = "1s"
+                  timeout  = "@timeout"
                 }""");
         String ofServiceJob = """
                 count = @count
