@@ -33,7 +33,7 @@ class TryCommandTest {
     @Test
     void unknownDisturbanceListsTheKnownOnes() {
         assertThat(run("web.nomad", "--against", "earthquake")).isEqualTo(ExitCode.USAGE);
-        assertThat(terminal.said()).contains("killed-task, drained-client", "found 'earthquake'");
+        assertThat(terminal.said()).contains("drained-client, lost-client", "found 'earthquake'");
     }
 
     @ParameterizedTest

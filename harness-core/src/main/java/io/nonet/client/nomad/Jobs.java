@@ -3,9 +3,12 @@ package io.nonet.client.nomad;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
+import io.nonet.client.internal.MayBeAbsent;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nomad's jobs. The allocations and deployments of one are in its {@link #history}.
@@ -121,6 +124,16 @@ public final class Jobs {
                 .field("EvalID")
                 .asText();
     }
+
+    /** When Nomad would launch a periodic job next; empty for other jobs. */
+    public Optional<Instant> nextLaunch(JobSpec job) {
+        ObjectNode request = Json.object().set("Job", job.json());
+        Schedule plan =
+                api.post("/v1/job/{job}/plan", job.id()).json(request).send().as(Schedule.class);
+        return Optional.ofNullable(plan.nextPeriodicLaunch()).filter(Instant.EPOCH::isBefore);
+    }
+
+    private record Schedule(@MayBeAbsent @Nullable Instant nextPeriodicLaunch) {}
 
     /** Changes the count of a group; the message is saved with the job's scaling events. */
     public JobSubmission scale(String id, String group, int count, String message) {

@@ -64,6 +64,16 @@ public enum FindingType {
             "A task did not start again after SIGKILL, so Nomad had to replace the whole instance. A killed"
                     + " program often leaves a lock, a socket or a file with its process id behind.",
             "Make the program, or its start script, cope with that file."),
+    HANGS(
+            Gravity.LASTING,
+            Accept.YES,
+            "A task hung, and Nomad did not restart it. Nomad sees only that its process is there.",
+            "Give its service a `check` that needs an answer, such as one of the type `http`, and a `check_restart`."),
+    GIVEN_UP(
+            Gravity.LASTING,
+            Accept.YES,
+            "A task that fails again and again uses up its attempts, and Nomad then neither restarts nor replaces it. It stays away when the reason for its failures is long gone.",
+            "In a service job, set `unlimited = true` in `reschedule`. In a system job, set `mode = \"delay\"` in `restart`."),
     NOT_REPLACED(
             Gravity.LASTING,
             Accept.YES,
@@ -102,9 +112,9 @@ public enum FindingType {
     TEMPLATE_GAVE_UP(
             Gravity.LASTING,
             Accept.YES,
-            "Consul or Vault was away for so long that a template used up its retries. Nomad then killed the task,"
+            "Consul, Nomad or Vault was away for so long that a template used up its retries. Nomad then killed the task,"
                     + " and no replacement can start until they are back.",
-            "No line of the job file helps. Let the clients retry for ever, with `consul_retry { attempts = 0 }`"
+            "No line of the job file helps. Let the clients retry for ever, with `consul_retry { attempts = 0 }`, `nomad_retry { attempts = 0 }`"
                     + " or `vault_retry { attempts = 0 }` in the block `client { template { \u2026 } }` of [their"
                     + " configuration](configuration.md)."),
     CHANGED_PORT(
@@ -132,6 +142,11 @@ public enum FindingType {
                     + " operator acts.",
             "Set `auto_revert = true` in `update`, and keep old instances running with a `canary` or a lower"
                     + " `max_parallel`."),
+    WORK_REPEATED(
+            Gravity.LASTING,
+            Accept.YES,
+            "The work of a batch job was finished twice, or was begun again although its file forbids that or nothing had crashed. This is only a note if your own check passed afterwards.",
+            "Nomad runs work at least once, whatever the file says. Make it safe to repeat, or let each run take a lock and record that it is done. Show that with `--check`."),
     CANNOT_RUN(
             Gravity.LASTING,
             Accept.YES,
@@ -164,6 +179,11 @@ public enum FindingType {
             "A database or a broker acknowledged records that were missing afterwards.",
             "If all older records are gone, put its data on a volume. If only the last ones are, make the server"
                     + " save before it acknowledges. If it is a cache, say so with `--cache SERVICE`."),
+    WORK_LOST(
+            Gravity.LOSS,
+            Accept.YES,
+            "A batch job ended before all its work was done, and Nomad does not run the rest.",
+            "If the work is safe to repeat, allow `attempts` in `restart` and in `reschedule`, and let the program exit with an error when it is stopped. Else let something watch for runs that have failed."),
     RECORDS_SPLIT(
             Gravity.LOSS,
             Accept.YES,
@@ -318,6 +338,51 @@ public enum FindingType {
             "Nomad restarted a task because of its `check_restart`.",
             "Raise `grace` or `limit`, and check only what a restart can fix. The `grace` of a service in the group"
                     + " counts from the start of the allocation, so move such a service into the task."),
+    UNWATCHED_TASK(
+            Gravity.CAUSE,
+            Accept.NO,
+            "No `check_restart` acted on a task that hung, or no check noticed the hang.",
+            "Give the service a `check` that needs an answer, such as one of the type `http`, and a `check_restart`."),
+    NOT_PREPARED_AGAIN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad restarted a task in its old allocation, as after a crash or a reboot. It runs no `prestart` or `poststart` task again for that, and downloads no artifact again.",
+            "Do that work in the start script of the main task, or in a sidecar. Keep files that must outlast a reboot in `local` or `alloc`, or write them with a `template`. With `mode = \"fail\"` in `restart`, a task that cannot start is replaced by a whole new instance."),
+    ENDED_BY_SIGNAL(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The signal by which a template tells its task of a change has ended the task.",
+            "If a shell starts the program, let it do so with `exec`. Else use the `change_signal` on which the program reloads."),
+    UNCHECKED_LOOKUP(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A template lists the instances of a service with `nomadService`, which does not look at their checks. So the group called one that was not ready.",
+            "Register that service with the provider `consul`, and look it up with `service`. Or let the caller try the next instance when one fails, as nginx does with `proxy_next_upstream`."),
+    GROUPS_ON_ONE_CLIENT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Groups that share a service all ran on the client that was disturbed.",
+            "Make them one group with a `count`. Or give the job a `constraint` with `distinct_hosts = true`, which counts for all its groups."),
+    SYSTEM_UPDATE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad replaced all instances of a system job before any new one was healthy. Before Nomad 1.11 it does not wait for their health.",
+            "Set `max_parallel = 1` in the `update` of the job, and a `stagger` that is longer than a stop and a start."),
+    RUN_POLICY(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The text tells by which rule Nomad has repeated the work of a batch job, or has not.",
+            "Make the work safe to repeat, and allow `attempts` in `restart` and in `reschedule`. No line of the file makes Nomad run it exactly once."),
+    LIMITED_RETRIES(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The clients give a template only so many retries when Consul, Nomad or Vault does not answer.",
+            "No line of the job file helps, but for removing the template. Set `attempts = 0` for its retries in [the configuration of the clients](configuration.md)."),
+    ONLY_INSTANCE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The group has one instance, and that was down while Nomad restarted or replaced it. Nonet has not seen that a second one would be safe.",
+            "Say with `--max-outage` how long it may be down. Run two instances only if they keep no data of their own, and may work at the same time."),
     PORT_TAKEN(
             Gravity.CAUSE,
             Accept.NO,
@@ -366,6 +431,31 @@ public enum FindingType {
             Accept.NO,
             "More copies of a group ran than its `count`.",
             "If they must not work at the same time, let each take a lock."),
+    BEGUN_AGAIN(
+            Gravity.NOTE,
+            Accept.NO,
+            "Nomad began the interrupted work of a batch job again, from its start.",
+            "Make sure that the work is safe to repeat, and show that with `--check`."),
+    MISSED_LAUNCH(
+            Gravity.NOTE,
+            Accept.NO,
+            "A periodic job was launched less often than its schedule says.",
+            "Let each run also do the work of those that were skipped."),
+    NO_ARTIFACT(
+            Gravity.NOTE,
+            Accept.NO,
+            "No new instance could start while the server of an artifact was away. Nomad keeps no copy of a download.",
+            "Put the artifact into the image, or on a server that is as available as the job must be."),
+    SCALED_COUNT(
+            Gravity.NOTE,
+            Accept.NO,
+            "The group has a `count` beside its block `scaling`. Each run of the file sets it back to that count, whatever it was scaled to.",
+            "Remove the `count`, or run the file with `-preserve-counts`."),
+    RESTARTS(
+            Gravity.NOTE,
+            Accept.NO,
+            "The text tells when Nomad tries again after a task has hung, or has used up its attempts.",
+            "Check that you can live with that time."),
     YOUNG_ALLOCATION(
             Gravity.NOTE,
             Accept.NO,
@@ -465,6 +555,11 @@ public enum FindingType {
             Accept.NO,
             "A single instance was down. The text divides the time among the timers that made it up.",
             "Shorten the longest part, if it is the job's own."),
+    LAST_EVENT(
+            Gravity.CONTEXT,
+            Accept.NO,
+            "Requests failed, and Nonet knows no cause. The text has the last event of a task before the first of them.",
+            "Start there in the timeline of the report."),
     PHASES(
             Gravity.CONTEXT,
             Accept.NO,
@@ -490,6 +585,7 @@ public enum FindingType {
             Accept.NO,
             "All records that a database or a broker had acknowledged were still there.",
             "Nothing."),
+    RUNS(Gravity.DETAIL, Accept.NO, "The text counts the runs or the launches of a batch job.", "Nothing."),
     KEPT_CONNECTIONS(
             Gravity.DETAIL,
             Accept.NO,

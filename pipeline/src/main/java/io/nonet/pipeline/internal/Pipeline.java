@@ -25,6 +25,7 @@ import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.fix.Fix;
 import io.nonet.trial.internal.git.OldFiles;
 import io.nonet.trial.internal.run.ParsedJobs;
@@ -82,6 +83,8 @@ public final class Pipeline implements AutoCloseable {
             try {
                 ParsedJobs parsed = parse(job, parser, true);
                 boolean endsByItself = !job.request().onlyStarts()
+                        && job.request().selection().named().stream()
+                                .noneMatch(one -> Disturber.of(one).suitsBatchJobs())
                         && parsed.jobs().stream().allMatch(one -> one.model().isBatch());
                 fitted.put(
                         job.entry().name(),
@@ -216,7 +219,7 @@ public final class Pipeline implements AutoCloseable {
                 ? new FittedCluster(choice.base(), List.of(), List.of())
                 : choice.fitting().fitted(choice.base(), parsed, job.request().onlyStarts());
         return new FittedJob(
-                job,
+                job.with(job.request().forJobs(parsed, cluster.topology())),
                 parsed,
                 cluster,
                 launched -> frontend.command(Stream.concat(list.words(job, launched).stream(), moreWords.stream())

@@ -34,7 +34,7 @@ class JobDisturbanceTest {
     void refusesAnUnknownLabelAndListsTheKnownOnes() {
         assertThatThrownBy(() -> JobDisturbance.chosen("killed-task,earthquake"))
                 .isInstanceOf(JobFileException.class)
-                .hasMessageContaining("killed-task, drained-client")
+                .hasMessageContaining("drained-client, lost-client")
                 .hasMessageEndingWith("found 'earthquake'");
     }
 }

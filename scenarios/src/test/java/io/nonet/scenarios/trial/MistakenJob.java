@@ -55,6 +55,9 @@ record MistakenJob(Mistake mistake, String form) {
         SLOW_TIMERS("restart interval", "count=1 restartDelay=28s interval=40s startUp=3"),
         SLOW_REPLACEMENT("reschedule", "count=1 attempts=0 rescheduleDelay=28s"),
         SINGLE("count", "count=1 restartDelay=28s"),
+        NO_CHECK_RESTART("check_restart", "timeout=2s"),
+        FEW_REPLACEMENTS("reschedule", "replacements=2"),
+        FAILS_FOR_GOOD("restart", ""),
         DRAWN_TO_ONE_CLIENT("spread", "prefers=east"),
         DRAWN_TO_ONE_DATACENTER("spread", "prefers=west");
 
@@ -108,8 +111,13 @@ record MistakenJob(Mistake mistake, String form) {
                 }
                 reschedule {
                   delay = "@rescheduleDelay"
+                  %s
                 }
-                %s""".formatted(mistake.settings.contains("prefers") ? """
+                %s""".formatted(
+                mistake.settings.contains("replacements") ? """
+                attempts  = @replacements
+                interval  = "1h"
+                unlimited = false""" : "", mistake.settings.contains("prefers") ? """
                 affinity {
                   attribute = "${node.datacenter}"
                   value     = "@prefers"
@@ -168,7 +176,7 @@ record MistakenJob(Mistake mistake, String form) {
                         isInTask ? service : "");
         String all = mistake.settings + " " + SOUND + " name=" + name() + " provider="
                 + (form.contains("nomad") ? "nomad" : "consul");
-        for (String setting : all.split(" ", -1)) {
+        for (String setting : all.strip().split(" ", -1)) {
             String[] parts = setting.split("=", -1);
             text = text.replace("@" + parts[0], parts[1]);
         }

@@ -21,6 +21,8 @@ public enum Disturbance {
     ROLLBACK,
     /** A task of each group gets SIGKILL. */
     KILLED_TASK,
+    /** The tasks behind a service hang in one instance, until Nomad restarts them. Skipped if no group has a service. */
+    HUNG_TASK,
     /** An operator drains the client. */
     DRAINED_CLIENT,
     /** The client loses power until the jobs run elsewhere. */
@@ -43,6 +45,8 @@ public enum Disturbance {
     ISOLATED_MEMBER,
     /** The client loses power, and starts again at once. */
     REBOOTED_CLIENT,
+    /** The client's Nomad agent restarts, as in an upgrade. */
+    RESTARTED_AGENT,
     /** All clients of its datacenter lose power until the jobs run elsewhere. Skipped if the clients have only one. */
     LOST_DATACENTER,
     /** Each service that a group calls answers it late, one after the other. Skipped if no group calls or looks up another. */
@@ -63,6 +67,10 @@ public enum Disturbance {
     LOST_NOMAD_LEADER,
     /** All machines lose power, and start again. */
     POWER_OUTAGE,
+    /** The servers of artifacts are away while an instance is replaced. Skipped if no task has an artifact. */
+    LOST_ARTIFACTS,
+    /** A task of each group gets SIGKILL at each start, until its attempts are used up. */
+    CRASHING_TASK,
     /** A Consul key or Nomad variable of each template changes. Skipped if no template reads one. */
     CHANGED_KEY,
     /** Vault is sealed while Nomad rolls out a new version. Like all of Vault, it is skipped if no task uses Vault. */
@@ -71,6 +79,8 @@ public enum Disturbance {
     SEALED_VAULT_DRAIN,
     /** Consul is down for longer than templates retry. From here on the clients have shorter timers. */
     LOST_CONSUL,
+    /** All Nomad servers are down for longer than templates retry. Skipped if nothing in a running task depends on them. */
+    LOST_NOMAD,
     /** Vault is down for longer than templates try to read their secrets again. */
     LOST_VAULT,
     /** A value changes in each secret that templates read.  */
@@ -78,6 +88,7 @@ public enum Disturbance {
 
     private static final String ALL = "all";
     private static final String NONE = "none";
+    private static final String BASIC = "basic";
 
     /** Those that every job must expect. */
     private static final List<Disturbance> USUAL = List.of(
@@ -102,7 +113,7 @@ public enum Disturbance {
     /**
      * Parses the option {@code --against}.
      *
-     * @param list labels separated by commas, {@code all} or {@code none}; blank for those that every job must expect
+     * @param list labels separated by commas, {@code all} or {@code none}; blank or {@code basic} for the seven that every job must expect
      * @throws JobFileException if a label is unknown; lists the known ones
      */
     public static List<Disturbance> chosen(String list) {
@@ -116,14 +127,16 @@ public enum Disturbance {
                 Arrays.stream(list.split(",", -1)).map(String::strip).collect(Collectors.toSet());
         List<String> known = Arrays.stream(values()).map(Disturbance::label).toList();
         wanted.stream()
-                .filter(word -> !word.equals(ALL) && !known.contains(word))
+                .filter(word -> !word.equals(ALL) && !word.equals(BASIC) && !known.contains(word))
                 .findFirst()
                 .ifPresent(word -> {
-                    throw new JobFileException("--against: expected " + NONE + ", " + ALL + " or some of "
-                            + String.join(", ", known) + ", found '" + word + "'");
+                    throw new JobFileException("--against: expected " + NONE + ", " + ALL + " or some of " + BASIC
+                            + ", " + String.join(", ", known) + ", found '" + word + "'");
                 });
         return Arrays.stream(values())
-                .filter(one -> wanted.contains(ALL) || wanted.contains(one.label()))
+                .filter(one -> wanted.contains(ALL)
+                        || (wanted.contains(BASIC) && USUAL.contains(one))
+                        || wanted.contains(one.label()))
                 .toList();
     }
 }

@@ -13,11 +13,14 @@ import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.advice.JobAdvice;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.run.FileChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What a job file tells without a cluster. Nothing of it was tried.
@@ -79,7 +82,11 @@ public record DryRun(
                         cluster.topology(), hidden.apply(cluster.assumed()), hidden.apply(cluster.unmet()))),
                 hidden.apply(missing),
                 substitutes,
-                hidden.apply(DryRunNotes.of(job, substitutes)),
+                hidden.apply(Stream.concat(
+                                DryRunNotes.of(job, substitutes).stream(),
+                                new FileChoice(Group.allOf(List.of(model), cluster.topology()), cluster.topology())
+                                        .notes().stream())
+                        .toList()),
                 advice);
     }
 

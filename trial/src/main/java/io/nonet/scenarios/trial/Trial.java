@@ -65,7 +65,7 @@ public final class Trial {
     }
 
     /**
-     * Chooses the disturbances; by default the seven that every job must expect. They run in the order of {@link Disturbance}. With none, the
+     * Chooses the disturbances; by default the seven that every job must expect, and those that the files call for. They run in the order of {@link Disturbance}. With none, the
      * trial passes once the jobs are healthy, or done if they are batch jobs.
      *
      * <p>One that the cluster has too few nodes for, or that would affect nothing, is skipped. If it was chosen here, the trial is then at

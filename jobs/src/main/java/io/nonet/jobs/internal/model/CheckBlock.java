@@ -50,6 +50,11 @@ public record CheckBlock(
         }
     }
 
+    /** For how long it must fail until its {@code check_restart} acts; empty without one. */
+    public Optional<Duration> timeToRestart() {
+        return restartLimit.filter(limit -> limit > 0).map(limit -> interval.multipliedBy(limit - 1L));
+    }
+
     /** Whether a deployment accepts this result as healthy. */
     public boolean accepts(CheckStatus status) {
         return switch (onUpdate) {

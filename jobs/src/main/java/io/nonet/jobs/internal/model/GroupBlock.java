@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param mostInstances {@code max} of its block {@code scaling}
  * @param services its own, without those of its tasks
  * @param disablesLogs whether a task or proxy has {@code enabled = false} in {@code logs}
+ * @param overridesScaling whether the file has a {@code count} beside a block {@code scaling}
  */
 public record GroupBlock(
         Origin origin,
@@ -35,7 +36,8 @@ public record GroupBlock(
         Reschedule reschedule,
         Disconnect disconnect,
         PlacementRules placement,
-        boolean disablesLogs) {
+        boolean disablesLogs,
+        boolean overridesScaling) {
     public GroupBlock {
         networks = List.copyOf(networks);
         volumes = List.copyOf(volumes);
@@ -80,7 +82,12 @@ public record GroupBlock(
     }
 
     /** Settings that the file leaves out are empty; their defaults depend on the job's type. */
-    public record Reschedule(Origin origin, Optional<Boolean> isUnlimited, Optional<Integer> attempts) {
+    public record Reschedule(
+            Origin origin,
+            Optional<Boolean> isUnlimited,
+            Optional<Integer> attempts,
+            Optional<Duration> delay,
+            Optional<Duration> interval) {
         /** Whether Nomad replaces no failed instance of a service job. */
         public boolean isOff() {
             return !isUnlimited.orElse(true) && attempts.orElse(0) == 0;

@@ -32,7 +32,7 @@ public record JobModel(
         datacenters = List.copyOf(datacenters);
     }
 
-    public record Periodic(Origin origin, boolean isEnabled) {}
+    public record Periodic(Origin origin, boolean isEnabled, boolean prohibitsOverlap) {}
 
     /** The block {@code parameterized}: what a dispatch must and may give. */
     public record Parameters(

@@ -34,7 +34,7 @@ final class JobReader {
                 job.text("NodePool"),
                 job.givenBlock("Periodic")
                         .map(block -> new JobModel.Periodic(
-                                block.origin(), block.flag("Enabled").orElse(true))),
+                                block.origin(), block.flag("Enabled").orElse(true), block.isTrue("ProhibitOverlap"))),
                 job.givenBlock("ParameterizedJob")
                         .map(block -> new JobModel.Parameters(
                                 block.origin(),
@@ -47,6 +47,8 @@ final class JobReader {
         Block disk = group.block("EphemeralDisk");
         ServiceReader services =
                 new ServiceReader(spec.id(), job.givenText("Name").orElse(spec.id()), group.text("Name"));
+        RestartBlock restart = (spec.type().endsWith("batch") ? RestartBlock.OF_BATCH : RestartBlock.OF_SERVICE)
+                .with(group.block("RestartPolicy"));
         return new GroupBlock(
                 group.origin(),
                 group.text("Name"),
@@ -73,7 +75,7 @@ final class JobReader {
                         disk.number("SizeMB").orElse(0)),
                 services.of(group, Optional.empty()),
                 group.blocks("Tasks").stream()
-                        .map(task -> TaskReader.task(task, services, environment(group, task)))
+                        .map(task -> TaskReader.task(task, services, environment(group, task), restart))
                         .toList(),
                 group.timeOrZero("ShutdownDelay"),
                 strategy(group.block("Update")).or(strategy(job.block("Update"))),
@@ -82,7 +84,10 @@ final class JobReader {
                 disconnect(group),
                 placement(group),
                 group.json().findValues("LogConfig").stream()
-                        .anyMatch(logs -> !logs.path("Enabled").asBoolean(true)));
+                        .anyMatch(logs -> !logs.path("Enabled").asBoolean(true)),
+                group.number("Count").isPresent()
+                        && group.block("Scaling").exists()
+                        && group.flag("Scaling/Enabled").orElse(true));
     }
 
     private PlacementRules placement(Block group) {
@@ -129,7 +134,9 @@ final class JobReader {
         return new GroupBlock.Reschedule(
                 (own.exists() || !ofJob.exists() ? own : ofJob).origin(),
                 own.flag("Unlimited").or(() -> ofJob.flag("Unlimited")),
-                own.number("Attempts").or(() -> ofJob.number("Attempts")));
+                own.number("Attempts").or(() -> ofJob.number("Attempts")),
+                own.time("Delay").or(() -> ofJob.time("Delay")),
+                own.time("Interval").or(() -> ofJob.time("Interval")));
     }
 
     private static GroupBlock.Disconnect disconnect(Block group) {

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.model;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.nonet.jobs.internal.template.SecretRead;
 import io.nonet.jobs.internal.values.Hidden;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A task of a group.
  *
- * @param hook of its {@code lifecycle}, such as {@code prestart}; empty for a main task
+ * @param hook of its {@code lifecycle}, such as {@code poststop}; empty for a main task
  * @param killTimeout zero if the file leaves it out
  * @param mounts those in its driver's settings
  * @param lookups the services that it looks up by a fixed name: in a template, by DNS, or in Consul's API
@@ -47,7 +49,8 @@ public record TaskBlock(
         Hidden<List<SecretRead>> secretsInVault,
         String killSignal,
         boolean hasUser,
-        boolean isCsiPlugin) {
+        boolean isCsiPlugin,
+        RestartBlock restart) {
     /** The name in a stand-in's {@code meta} whose value changes with the settings of the real task's driver. */
     public static final String STANDS_IN_FOR = "nonet-stands-in-for";
 
@@ -60,6 +63,8 @@ public record TaskBlock(
         artifacts = List.copyOf(artifacts);
         identities = List.copyOf(identities);
         secretProviders = List.copyOf(secretProviders);
+        // Rounds of earlier releases lack it.
+        restart = requireNonNullElse(restart, RestartBlock.OF_SERVICE);
     }
 
     /**
@@ -99,6 +104,17 @@ public record TaskBlock(
     /** Whether it runs for as long as its allocation. */
     public boolean lasts() {
         return isMain() || isSidecar;
+    }
+
+    /** Whether it runs once before or after the start of the main tasks. Nomad does not run it again when it restarts these. */
+    public boolean preparesOnce() {
+        return !isSidecar && (hook.equals("prestart") || hook.equals("poststart"));
+    }
+
+    /** Whether it downloads something into its folder {@code secrets}, which a reboot empties. */
+    public boolean downloadsSecrets() {
+        return artifacts.stream()
+                .anyMatch(artifact -> artifact.destination().matches("(?i)(\\./|/|\\$\\{NOMAD_)?secrets.*"));
     }
 
     /** What its templates and its blocks {@code secret} ask Vault for. */

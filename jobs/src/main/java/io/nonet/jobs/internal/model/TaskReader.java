@@ -18,8 +18,11 @@ final class TaskReader {
 
     private TaskReader() {}
 
-    /** @param environment its variables, as far as they are known */
-    static TaskBlock task(Block task, ServiceReader services, Map<String, String> environment) {
+    /**
+     * @param environment its variables, as far as they are known
+     * @param restart that of its group
+     */
+    static TaskBlock task(Block task, ServiceReader services, Map<String, String> environment, RestartBlock restart) {
         List<TemplateBlock> templates = task.blocks("Templates").stream()
                 .map(template -> template(template, environment))
                 .toList();
@@ -61,7 +64,8 @@ final class TaskReader {
                         .toList()),
                 task.text("KillSignal"),
                 !task.text("User").isEmpty(),
-                task.block("CSIPluginConfig").exists());
+                task.block("CSIPluginConfig").exists(),
+                restart.with(task.block("RestartPolicy")));
     }
 
     /** A task takes its keys as <code>${secret.NAME.KEY}</code>, in any of its settings. */

@@ -61,7 +61,7 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      */
     public FittedCluster fitted(Topology base, ParsedJobs parsed, boolean withBatchJobs) {
         List<AdaptedJob> jobs = withOldVersions(base, parsed);
-        List<AdaptedJob> running = Parser.running(jobs, withBatchJobs);
+        List<AdaptedJob> running = ParsedJobs.running(jobs, withBatchJobs);
         if (running.isEmpty()) {
             PlannedJob.requireLongRunning(jobs.get(0).file(), jobs.get(0).spec());
         }
@@ -86,8 +86,8 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
             return parsed.jobs();
         }
         Topology ofNew =
-                fitOrComplete(base, Parser.running(parsed.jobs(), false)).topology();
-        FittedCluster ofOld = fitOrComplete(base, Parser.running(parsed.old(), false));
+                fitOrComplete(base, ParsedJobs.running(parsed.jobs(), false)).topology();
+        FittedCluster ofOld = fitOrComplete(base, ParsedJobs.running(parsed.old(), false));
         if (!ofOld.unmet().isEmpty()) {
             throw OldVersions.unusable(
                     Parser.withoutSecrets(parsed.old(), "It cannot run:\n  - " + String.join("\n  - ", ofOld.unmet())));

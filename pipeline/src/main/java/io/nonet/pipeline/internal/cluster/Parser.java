@@ -11,6 +11,7 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.trial.internal.run.ParsedJobs;
 import java.util.List;
 
 /** Has Nomad parse and validate job files, on a machine that belongs to no cluster. Thread-safe. */
@@ -41,7 +42,7 @@ public final class Parser implements AutoCloseable {
         List<AdaptedJob> jobs =
                 JobFile.together(files).stream().map(file -> read(file, base)).toList();
         // One that lacks a variable is refused for that.
-        List<AdaptedJob> complete = running(jobs, withBatchJobs).stream()
+        List<AdaptedJob> complete = ParsedJobs.running(jobs, withBatchJobs).stream()
                 .filter(job -> job.unset().isEmpty())
                 .toList();
         Topology topology = ClusterFit.complete(base, complete).topology();
@@ -65,12 +66,6 @@ public final class Parser implements AutoCloseable {
     public List<DryRun> examine(List<JobFile> files, Topology base, JobCluster cluster) {
         return JobFile.together(files).stream()
                 .map(file -> DryRun.of(file, lone.machine(), base, jobs -> cluster.fit(base, jobs)))
-                .toList();
-    }
-
-    static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean withBatchJobs) {
-        return jobs.stream()
-                .filter(job -> withBatchJobs || !job.model().isBatch())
                 .toList();
     }
 

@@ -41,7 +41,7 @@ record TrialLayout(
             return new TrialLayout(List.of(request.selection().all()), any -> topology, LaunchOrder.NONE, List.of());
         }
         List<JobModel> jobs =
-                fitted.parsed().jobs().stream().map(AdaptedJob::model).toList();
+                fitted.parsed().running(false).stream().map(AdaptedJob::model).toList();
         Shares shares =
                 new Shares(request.selection(), topology, jobs, request.check().isEmpty());
         List<List<Disturbance>> divided = shares.among(
@@ -62,8 +62,7 @@ record TrialLayout(
     private static int borne(Host host, TrialRequest request, Shares shares, List<JobModel> jobs) {
         Timeline pulls = Timeline.start(host.clock());
         pulls.addListener(new StepPrinter(line -> host.say(request.withoutSecrets(line)), true));
-        boolean hasImages =
-                TaskImages.pull(jobs.stream().filter(job -> !job.isBatch()).toList(), pulls);
+        boolean hasImages = TaskImages.pull(jobs, pulls);
         // Otherwise each client may have to pull for itself.
         return hasImages ? shares.clustersFor(EngineCapacity.read()) : 1;
     }

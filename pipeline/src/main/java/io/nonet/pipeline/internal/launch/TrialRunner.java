@@ -24,6 +24,7 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.Ending;
+import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import io.nonet.trial.internal.run.TrialRequest;
@@ -38,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
 public final class TrialRunner {
@@ -93,6 +93,10 @@ public final class TrialRunner {
                 + running.map("cluster "::concat)
                         .orElse(Phrases.count(layout.shares().size(), "cluster"))
                 + " (seed " + request.seed() + ")");
+        request.selection()
+                .calledFor()
+                .forEach((one, reason) ->
+                        host.say(request.withoutSecrets("  with " + one.label() + ", since " + reason)));
         TrialOutcome outcome = frontend.guard(running, progress::end, () -> runAndClose(tell));
         List<Path> folders =
                 clusters.stream().map(cluster -> cluster.folder().path()).toList();
@@ -107,9 +111,8 @@ public final class TrialRunner {
             var unused = host.engine().get().prepareTraefik(host::say);
         }
         if (running.isEmpty()) {
-            TaskImages.unpackAhead(Stream.concat(fitted.parsed().old().stream(), fitted.parsed().jobs().stream())
+            TaskImages.unpackAhead(ParsedJobs.running(fitted.parsed().ofAllVersions(), request.onlyStarts()).stream()
                     .map(AdaptedJob::model)
-                    .filter(job -> request.onlyStarts() || !job.isBatch())
                     .toList());
         }
     }

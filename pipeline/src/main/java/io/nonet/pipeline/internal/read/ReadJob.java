@@ -20,9 +20,11 @@ public record ReadJob(JobEntry entry, TrialRequest request, ClusterChoice cluste
         return new ReadJob(entry, other, cluster, notChecked);
     }
 
-    /** For jobs that end by themselves. */
+    /** For batch jobs whose disturbances nobody has named: their work may take minutes each time, or be over at once. */
     public ReadJob withoutDisturbances() {
-        List<String> gaps = Stream.concat(notChecked.stream(), Stream.of("its disturbances, since it ends by itself"))
+        List<String> gaps = Stream.concat(
+                        notChecked.stream(),
+                        Stream.of("its disturbances, since it ends by itself (name them under against)"))
                 .toList();
         return new ReadJob(entry, request.withoutDisturbances(), cluster, gaps);
     }

@@ -18,11 +18,10 @@ public final class TrialKeys {
     public static final Key AGAINST = Key.joined(
                     "against",
                     "LIST",
-                    "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs, batch jobs too. Default: killed-task,"
-                            + " drained-client, lost-client, rolling-update, lost-consul-agent, lost-consul-leader,"
-                            + " lost-nomad-leader.")
+                    "Disturbances, separated by commas, or all; docs/disturbances.md lists them. none only starts the jobs. basic is the seven that every job must expect."
+                            + " Default: basic, and those that the job files call for.")
             .among(Stream.concat(
-                            Stream.of("all", "none"),
+                            Stream.of("all", "none", "basic"),
                             Stream.of(Disturbance.values()).map(Disturbance::label))
                     .toList());
 

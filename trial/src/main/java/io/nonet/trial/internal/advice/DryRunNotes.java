@@ -6,8 +6,10 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What a user should know about a job, by its file alone. */
 public final class DryRunNotes {
@@ -29,14 +31,21 @@ public final class DryRunNotes {
             group.boundPaths().stream()
                     .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
                     .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
+            scaledCount(group).ifPresent(notes::add);
             if (model.type().equals("service") && group.count() == 1) {
                 notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
             }
         }
         substitutes.notChecked().forEach(thing -> notes.add("not covered: " + thing));
-        if (model.isBatch()) {
-            notes.add("it ends by itself, so it runs only with --against none");
-        }
+
         return notes.stream().distinct().toList();
+    }
+
+    /** Empty unless a run of the file undoes what has scaled a group. */
+    public static Optional<String> scaledCount(GroupBlock group) {
+        return Optional.of("each run of the file sets group " + group.name() + " back to "
+                        + Phrases.count(group.count(), "instance")
+                        + ", whatever it was scaled to; remove its count, or use nomad job run -preserve-counts")
+                .filter(any -> group.overridesScaling());
     }
 }

@@ -34,6 +34,9 @@ public final class JobAdvice {
     /** For callers to learn that an instance is leaving. */
     private static final Duration DELAY = Duration.ofSeconds(5);
 
+    /** Nomad's default. */
+    private static final Duration STAGGER = Duration.ofSeconds(30);
+
     private static final Rule ONE_AT_A_TIME = new Rule(
             "update",
             "Replace one instance at a time. Old instances stopped before new ones were healthy.",
@@ -95,13 +98,7 @@ public final class JobAdvice {
                     "Let Nomad reschedule without a limit. It gave up on a failed allocation and did not replace it.",
                     (symptoms, group) -> !symptoms.recovered()
                             && !group.block().reschedule().isUnlimited().orElse(true),
-                    """
-                    reschedule {
-                      attempts       = 0
-                      delay          = "5s"
-                      delay_function = "constant"
-                      unlimited      = true
-                    }"""),
+                    RestartAdvice.WITHOUT_LIMIT),
             new Rule(
                     "spread",
                     "Spread the instances over the clients. All of them ran on the client that was disturbed.",
@@ -216,13 +213,17 @@ public final class JobAdvice {
             return Optional.of(advice(ONE_AT_A_TIME, group, symptoms))
                     .filter(any -> group.block().update().stopsEarly());
         }
-        if (group.jobUpdate().isGiven() && group.jobUpdate().maxParallel().orElse(1) == 1) {
+        boolean isOneAtATime =
+                group.jobUpdate().isGiven() && group.jobUpdate().maxParallel().orElse(1) == 1;
+        if (isOneAtATime && group.jobUpdate().stagger().orElse(STAGGER).compareTo(STAGGER) >= 0) {
             return Optional.empty();
         }
         return Optional.of(new Advice(
                 "update",
-                "Update one client at a time. Nomad stopped several instances at once. In a system job, the block works only"
-                        + " outside the groups.",
+                (isOneAtATime
+                                ? "Wait longer between two clients. Nomad stopped the next instance before the last was healthy."
+                                : "Update one client at a time. Nomad stopped several instances at once.")
+                        + " In a system job, the block works only outside the groups.",
                 """
                 job "%s" {
                   update {

@@ -68,7 +68,7 @@ final class ServiceAdvice {
                 "canary_tags = [\"" + tag + "\"]");
     }
 
-    private static Advice inService(Group group, ServiceBlock service, String stanza, String why, String lines) {
+    static Advice inService(Group group, ServiceBlock service, String stanza, String why, String lines) {
         String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
         return new Advice(
                 stanza,

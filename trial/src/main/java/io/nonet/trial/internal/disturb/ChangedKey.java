@@ -44,6 +44,12 @@ final class ChangedKey implements Disturber {
     }
 
     @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofTemplate(group, template -> !reads(template).isEmpty(), "reads a key or a variable")
+                .map(Occasion::toRun);
+    }
+
+    @Override
     public void run(Stage stage) {
         ChangedValues values = new ChangedValues(stage, ChangedKey::readsKeys);
         for (LiveTemplate template : values.templates) {

@@ -40,6 +40,15 @@ final class ChangedSecret implements Disturber {
     }
 
     @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofTemplate(
+                        group,
+                        template -> !template.callsOf(TemplateCall.Source.VAULT).isEmpty(),
+                        "reads a secret")
+                .map(Occasion::toRun);
+    }
+
+    @Override
     public void run(Stage stage) {
         ChangedValues values = new ChangedValues(stage, ChangedSecret::readsSecrets);
         VaultClient vault = stage.cluster.vault().client();

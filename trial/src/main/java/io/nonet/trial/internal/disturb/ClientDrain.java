@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Drains a client without a deadline, which would hide that the drain is stuck. */
+/** Drains a client without a deadline, which would hide that the drain is stuck. For batch jobs it is over: only that stops their work. */
 final class ClientDrain {
     /** For {@code shutdown_delay}, {@code kill_timeout} and status updates. */
     private static final Duration TO_STOP = Duration.ofMinutes(1);
@@ -50,7 +50,9 @@ final class ClientDrain {
     }
 
     private void begin() {
-        stage.story.step("drain " + client.name(), () -> nodes.drain(id, DrainSpec.withoutDeadline()));
+        stage.story.step(
+                "drain " + client.name(),
+                () -> nodes.drain(id, stage.jobs.areBatchJobs() ? DrainSpec.forced() : DrainSpec.withoutDeadline()));
         record(State.DRAINED);
         stage.waits.forCluster("Nomad drains " + client.name(), Polling.SOON, Waits.that(() -> nodes.read(id)
                 .filter(node ->

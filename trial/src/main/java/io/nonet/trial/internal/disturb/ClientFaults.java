@@ -44,7 +44,7 @@ final class ClientFaults {
      */
     static void awaitHeartbeats(Stage stage, Away away) {
         stage.story.await("wait for a heartbeat of " + away.name(), Polling.SOON.multipliedBy(2), () -> {
-            Heartbeats heartbeats = stage.limits.maxOutage().isPresent()
+            Heartbeats heartbeats = stage.limits.maxOutage().isPresent() && !stage.jobs.areBatchJobs()
                     ? new Heartbeats(stage.cluster, stage.story)
                     : stage.setup.heartbeats();
             heartbeats.await(away.clients());

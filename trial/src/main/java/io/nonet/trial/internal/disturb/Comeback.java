@@ -62,12 +62,13 @@ public final class Comeback {
      */
     void awaitElsewhere(Away away, Function<TrialJob, Map<Group, String>> excused) {
         // A system job runs once on each client.
-        List<TrialJob> moving = jobs.all.stream().filter(job -> !job.isSystem()).toList();
+        List<TrialJob> moving =
+                jobs.all.stream().filter(job -> !job.model.isEverywhere()).toList();
         Predicate<Allocation> elsewhere = allocation -> !away.has(allocation.nodeName());
         Function<TrialJob, Optional<String>> missing = job -> job.shortcomings(elsewhere, excused.apply(job));
         Duration limit = jobs.groups().stream()
                 .map(group -> group.stopsAfterDisconnect().plusSeconds(group.count()))
-                .reduce(limits.extend(Waits.RECOVERY), Duration::plus);
+                .reduce(limits.extend(Waits.RECOVERY).plus(jobs.workTime()), Duration::plus);
         boolean late = waits.until("the jobs run without " + away.name(), limit, () -> moving.stream()
                         .flatMap(job -> missing.apply(job).stream())
                         .findFirst()

@@ -20,6 +20,11 @@ final class CutOffClient implements Disturber {
     }
 
     @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         ClientFaults.untilReplaced(
                 stage, client -> TaskPartition.drop(ClientFaults.links(stage, stage.faults.leave(client))), away -> {

@@ -19,6 +19,7 @@ public interface Disturber {
             case RELEASE -> new VersionSwitch(true, Kind.GRACEFUL);
             case ROLLBACK -> new VersionSwitch(false, Kind.GRACEFUL);
             case KILLED_TASK -> new KilledTask();
+            case HUNG_TASK -> new HungTask();
             case DRAINED_CLIENT -> new DrainedClient();
             case LOST_CLIENT -> new LostClient();
             case ROLLING_UPDATE -> new RollingUpdate();
@@ -30,6 +31,7 @@ public interface Disturber {
             case CUT_OFF_CLIENT -> new CutOffClient();
             case ISOLATED_MEMBER -> new IsolatedMember();
             case REBOOTED_CLIENT -> new RebootedClient();
+            case RESTARTED_AGENT -> new RestartedAgent();
             case LOST_DATACENTER -> new LostDatacenter();
             case SLOW_DEPENDENCY -> new BrokenDependencies(BrokenDependency::slow);
             case LOST_DEPENDENCY -> new BrokenDependencies(BrokenDependency::cut);
@@ -42,10 +44,13 @@ public interface Disturber {
             case ISOLATED_NOMAD_LEADER -> new IsolatedLeader(Agent.NOMAD);
             case LOST_NOMAD_LEADER -> new LostLeader(Agent.NOMAD);
             case POWER_OUTAGE -> new PowerOutage();
+            case LOST_ARTIFACTS -> new LostArtifacts();
+            case CRASHING_TASK -> new CrashingTask();
             case CHANGED_KEY -> new ChangedKey();
             case SEALED_VAULT_UPDATE -> new SealedVaultUpdate();
             case SEALED_VAULT_DRAIN -> new SealedVaultDrain();
             case LOST_CONSUL -> new LostConsul();
+            case LOST_NOMAD -> new LostNomad();
             case LOST_VAULT -> new LostVault();
             case CHANGED_SECRET -> new ChangedSecret();
         };
@@ -84,6 +89,16 @@ public interface Disturber {
         return Optional.empty();
     }
 
+    /** Why the block of one of these groups calls for it; empty if it does not, or every job gets it. */
+    default Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Optional.empty();
+    }
+
+    /** Whether it can interrupt the work of a batch job. */
+    default boolean suitsBatchJobs() {
+        return false;
+    }
+
     /** Whether it needs {@link ShortTimers}. They stay for the rest of the trial, so it comes late in the order. */
     default boolean needsShortTimers() {
         return false;
@@ -97,6 +112,11 @@ public interface Disturber {
     /** Whether a sound job survives it, and so can show that a failure is not the version's. Such a job has no dependency and no key. */
     default boolean hasControl() {
         return true;
+    }
+
+    /** For {@link #whyPointless} of a disturbance of Consul. */
+    static Optional<String> unlessConsulIsUsed(List<Group> groups) {
+        return unlessAny(groups, Group::usesConsul, "nothing in the file depends on Consul");
     }
 
     /** For {@link #whyPointless}: the reason, unless one of the groups is as needed. */

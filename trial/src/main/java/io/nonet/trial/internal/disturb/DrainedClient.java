@@ -19,6 +19,11 @@ final class DrainedClient implements Disturber {
     }
 
     @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         new ClientDrain(stage, any -> true).drain(Runnable::run);
     }

@@ -21,6 +21,11 @@ final class FrozenAgent implements Disturber {
     }
 
     @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         ClientFaults.untilReplaced(
                 stage,

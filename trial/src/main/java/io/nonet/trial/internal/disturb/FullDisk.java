@@ -5,8 +5,10 @@ import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import java.util.List;
 import java.util.Optional;
 
 /** Fills the disk under the database of Consul's leader. */
@@ -19,6 +21,11 @@ final class FullDisk implements Disturber {
     @Override
     public Optional<String> lackIn(Topology topology) {
         return NodeNeeds.quorumWithoutOne(topology, Agent.CONSUL);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessConsulIsUsed(groups);
     }
 
     @Override

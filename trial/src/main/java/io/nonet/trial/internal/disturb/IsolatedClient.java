@@ -2,9 +2,12 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.JobAdvice;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
+import java.util.List;
 import java.util.Optional;
 
 /** Cuts a client's agents off from all other nodes until the jobs run elsewhere. Its tasks still answer. */
@@ -17,6 +20,21 @@ final class IsolatedClient implements Disturber {
     @Override
     public Optional<String> lackIn(Topology topology) {
         return NodeNeeds.spareClient(topology);
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        boolean worksAlone = !group.isSystem()
+                && group.count() == 1
+                && (group.services().isEmpty() || JobAdvice.keepsDataOrWorksAlone(group.block()));
+        return Optional.of(Occasion.toOffer("a client that is cut off goes on running the only instance of " + group
+                        + ", beside any replacement"))
+                .filter(any -> worksAlone);
+    }
+
+    @Override
+    public boolean suitsBatchJobs() {
+        return true;
     }
 
     @Override

@@ -6,8 +6,10 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import java.util.List;
 import java.util.Optional;
 
 /** Cuts the leader of Consul or Nomad off from all other nodes until there is another. */
@@ -25,6 +27,11 @@ record IsolatedLeader(Agent agent) implements Disturber {
     @Override
     public boolean needsAllServers() {
         return true;
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return agent == Agent.CONSUL ? Disturber.unlessConsulIsUsed(groups) : Optional.empty();
     }
 
     @Override

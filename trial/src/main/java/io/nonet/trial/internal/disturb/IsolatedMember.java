@@ -40,6 +40,12 @@ final class IsolatedMember implements Disturber {
     }
 
     @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Optional.of(Occasion.toOffer("the instances of " + group + " look each other up"))
+                .filter(any -> new Members(all).hasPeers(group));
+    }
+
+    @Override
     public void run(Stage stage) {
         List<Group> groups = stage.jobs.groups().stream()
                 .filter(new Members(stage.jobs.groups())::hasPeers)

@@ -24,6 +24,11 @@ final class KilledTask implements Disturber {
     }
 
     @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         // One task of each group at once. Of groups that share a service it takes one, since the others answer for it.
         List<Group> groups = new ArrayList<>();

@@ -54,9 +54,8 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
     }
 
     boolean hasNewEvent(String words) {
-        return task.reload().state().events().stream()
-                .anyMatch(event -> !task.state().events().contains(event)
-                        && event.displayMessage().contains(words));
+        return task.newEvents().stream()
+                .anyMatch(event -> event.displayMessage().contains(words));
     }
 
     boolean isWatched() {

@@ -5,29 +5,37 @@ import io.nonet.trial.internal.round.Sighting.Retries;
 import io.nonet.trial.internal.round.Sighting.Shortened;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Waits out an outage of Consul or Vault that is longer than templates retry. Needs {@link ShortTimers}. */
+/** Waits out an outage of Consul, Nomad or Vault that is longer than templates retry. Needs {@link ShortTimers}. */
 final class LongOutage {
 
     private LongOutage() {}
 
     /** @param system {@code Consul} or {@code Vault} */
     static void await(Stage stage, List<LiveTemplate> templates, String system, Duration limit, String note) {
-        Predicate<LiveTemplate> gaveUp = one -> one.hasNewEvent("Template failed");
+
         // One task that fails ends the others of its allocation.
         stage.waits.until(
                 "templates have used up their retries",
                 limit.plus(stage.limits.hold()),
                 Waits.that(() -> !templates.isEmpty()
                         && templates.stream()
-                                .allMatch(one -> gaveUp.test(one)
+                                .allMatch(one -> gaveUp(one)
                                         || one.task().reload().allocation().isEnded())));
+        note(stage, templates, system, note);
+    }
+
+    private static boolean gaveUp(LiveTemplate template) {
+        return template.hasNewEvent("Template failed");
+    }
+
+    /** Notes what has become of the templates. */
+    static void note(Stage stage, List<LiveTemplate> templates, String system, String note) {
         templates.stream().collect(Collectors.groupingBy(LiveTemplate::job)).forEach((job, own) -> {
             stage.notes.saw(job, new Shortened(note));
             List<String> killed = own.stream()
-                    .filter(gaveUp)
+                    .filter(LongOutage::gaveUp)
                     .map(one -> one.task().description())
                     .distinct()
                     .toList();

@@ -19,6 +19,11 @@ final class LostClient implements Disturber {
     }
 
     @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
     public void run(Stage stage) {
         ClientFaults.untilReplaced(stage, stage.faults::powerCut, stage.comeback::awaitRequestsWithout);
     }

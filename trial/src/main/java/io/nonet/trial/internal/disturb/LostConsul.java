@@ -3,7 +3,9 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Sighting.WithoutConsul;
@@ -39,10 +41,20 @@ final class LostConsul implements Disturber {
     }
 
     @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofTemplate(group, LostConsul::readsConsul, "ends its task if Consul is away for minutes")
+                .map(Occasion::toOffer);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessConsulIsUsed(groups);
+    }
+
+    @Override
     public void run(Stage stage) {
         List<LiveTemplate> templates = LiveTemplate.in(stage, stage.victims.aimAt(any -> true)).stream()
-                .filter(one -> one.block().calls().stream()
-                        .anyMatch(call -> call.source().isConsul()))
+                .filter(one -> readsConsul(one.block()))
                 .toList();
         Topology topology = stage.cluster.topology();
         topology.nodes().forEach(stage.victims::disturbs);
@@ -63,5 +75,9 @@ final class LostConsul implements Disturber {
                         job,
                         "your check failed while Consul was down, and Nonet cannot tell whether the check itself needs Consul ("
                                 + error + ")")));
+    }
+
+    private static boolean readsConsul(TemplateBlock template) {
+        return template.calls().stream().anyMatch(call -> call.source().isConsul());
     }
 }

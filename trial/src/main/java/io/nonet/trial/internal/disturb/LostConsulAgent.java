@@ -4,9 +4,11 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
+import java.util.List;
 import java.util.Optional;
 
 /** Kills a client's Consul agent until Consul has noticed it. */
@@ -19,6 +21,16 @@ final class LostConsulAgent implements AgentLoss {
     @Override
     public Optional<String> lackIn(Topology topology) {
         return NodeNeeds.consul(topology).or(() -> NodeNeeds.quorumWithoutAClient(topology));
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessConsulIsUsed(groups);
+    }
+
+    @Override
+    public boolean suitsBatchJobs() {
+        return true;
     }
 
     @Override

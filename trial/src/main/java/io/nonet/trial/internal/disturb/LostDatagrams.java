@@ -5,8 +5,10 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import java.util.List;
 import java.util.Optional;
 
 /** Loses some of the UDP datagrams between a client and all other nodes. */
@@ -26,6 +28,11 @@ final class LostDatagrams implements Disturber {
     @Override
     public boolean needsAllServers() {
         return true;
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessConsulIsUsed(groups);
     }
 
     @Override

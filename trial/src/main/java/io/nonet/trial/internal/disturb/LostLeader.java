@@ -5,8 +5,10 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import java.util.List;
 import java.util.Optional;
 
 /** Kills the leader of Consul or Nomad until there is another. */
@@ -19,6 +21,16 @@ record LostLeader(Agent agent) implements AgentLoss {
     @Override
     public Optional<String> lackIn(Topology topology) {
         return NodeNeeds.quorumWithoutOne(topology, agent);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return agent == Agent.CONSUL ? Disturber.unlessConsulIsUsed(groups) : Optional.empty();
+    }
+
+    @Override
+    public boolean suitsBatchJobs() {
+        return true;
     }
 
     @Override

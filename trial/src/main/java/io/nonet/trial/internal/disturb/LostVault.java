@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.template.TemplateCall;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
@@ -35,6 +36,15 @@ final class LostVault implements Disturber {
     @Override
     public boolean hasControl() {
         return false;
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofTemplate(
+                        group,
+                        template -> !template.callsOf(TemplateCall.Source.VAULT).isEmpty(),
+                        "ends its task if Vault is away for minutes")
+                .map(Occasion::toOffer);
     }
 
     @Override

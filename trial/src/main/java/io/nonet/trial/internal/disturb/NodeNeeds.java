@@ -39,10 +39,12 @@ final class NodeNeeds {
 
     /** Clients that can be cut off from each other, while all servers reach them. */
     static Optional<String> clientsApart(Topology topology) {
-        boolean areServers = topology.nomadClients().stream()
-                .anyMatch(client -> client.roles().size() > 1);
-        return secondClient(topology)
-                .or(() -> Optional.of("nomad-clients that are no servers").filter(any -> areServers));
+        return secondClient(topology).or(() -> clientsThatAreNoServers(topology));
+    }
+
+    static Optional<String> clientsThatAreNoServers(Topology topology) {
+        return Optional.of("nomad-clients that are no servers").filter(any -> topology.nomadClients().stream()
+                .anyMatch(client -> client.roles().size() > 1));
     }
 
     private static Optional<String> atLeast(Topology topology, Role role, int least) {

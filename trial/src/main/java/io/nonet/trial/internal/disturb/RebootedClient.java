@@ -3,6 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
@@ -19,6 +20,16 @@ final class RebootedClient implements Disturber {
     @Override
     public Optional<String> lackIn(Topology topology) {
         return NodeNeeds.quorumWithoutAClient(topology);
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofStart(group).map(Occasion::toRun);
+    }
+
+    @Override
+    public boolean suitsBatchJobs() {
+        return true;
     }
 
     @Override

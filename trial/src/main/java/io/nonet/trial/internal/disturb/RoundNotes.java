@@ -29,7 +29,7 @@ public final class RoundNotes {
         this.check = check;
     }
 
-    void saw(TrialJob job, Sighting sighting) {
+    public void saw(TrialJob job, Sighting sighting) {
         sightings.computeIfAbsent(job, any -> new ArrayList<>()).add(sighting);
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Makes templates feel in seconds what happens to Consul and Vault. They read a key-value secret again only after minutes or days, which Nomad has no
+ * Makes templates feel in seconds what happens to Consul, Nomad and Vault. They read a key-value secret again only after minutes or days, which Nomad has no
  * setting for. So a proxy on each client shortens the lease in Vault's answers. The pauses between retries are shortened, too; their
  * number stays.
  */
@@ -27,6 +27,7 @@ public final class ShortTimers implements AutoCloseable {
     static final String OF_CONSUL =
             "Nonet shortened a timer that is not the job's own: templates give Consul up within seconds, not after 5 min.";
 
+    static final String OF_NOMAD = OF_CONSUL.replace("Consul", "Nomad");
     static final String OF_VAULT =
             "Nonet shortened timers that are not the job's own: templates read their secrets every " + LEASE.toSeconds()
                     + " s, not every 5 min (version 2) or as their lease says (version 1), and give up within about 1 min, not 6.";
@@ -105,6 +106,7 @@ public final class ShortTimers implements AutoCloseable {
                     %s
                     consul_retry %s
                     vault_retry %<s
+                    nomad_retry %<s
                   }
                 }
                 """.formatted(

@@ -9,6 +9,7 @@ import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.traffic.Leader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,6 +64,32 @@ public final class Victims {
                 .toList();
         aimedAt.addAll(chosen.isEmpty() ? all : chosen);
         return missed();
+    }
+
+    /**
+     * The next group for a disturbance that hits one at a time. Unless the user has named a service, it aims only at the groups for which it
+     * runs by default, if there are any.
+     */
+    Optional<Group> next(Disturber disturber, Predicate<Group> which) {
+        Predicate<Group> callsForIt = group -> disturber
+                .occasion(group, jobs.groups())
+                .filter(Occasion::isDefault)
+                .isPresent();
+        boolean narrows = setup.service().isEmpty() && jobs.groups().stream().anyMatch(callsForIt);
+        return aimAt(narrows ? callsForIt : which).stream().findFirst();
+    }
+
+    /** One of a group's running instances. */
+    Allocation pickInstance(Group group) {
+        List<Allocation> running = jobs.running().stream()
+                .filter(group::has)
+                .sorted(Comparator.comparing(Phrases::name))
+                .toList();
+        if (running.isEmpty()) {
+            throw new InconclusiveException("no instance of " + group + " runs that could be disturbed");
+        }
+        hits(group);
+        return running.get(random.nextInt(running.size()));
     }
 
     /** The groups that the disturbance aims at, and has not hit yet. */

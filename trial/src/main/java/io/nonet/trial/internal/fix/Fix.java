@@ -38,10 +38,11 @@ public final class Fix {
         this.request = request;
         this.before = trial.apply(request);
         this.copies = new JobCopies(request, before.jobs(), refusals);
-        this.trials = new FixTrials(request.selection(), before, copies::with, (changes, some) -> {
-            say.accept(announcement(changes, some));
-            return trial.apply(request.with(copies.with(changes), some));
-        });
+        this.trials =
+                new FixTrials(request.selection().asIn(before.result()), before, copies::with, (changes, some) -> {
+                    say.accept(announcement(changes, some));
+                    return trial.apply(request.with(copies.with(changes), some));
+                });
     }
 
     private static String announcement(List<Change> changes, Selection some) {

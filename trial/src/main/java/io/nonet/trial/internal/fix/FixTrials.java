@@ -168,9 +168,7 @@ final class FixTrials {
             if (open.isEmpty()) {
                 return;
             }
-            Selection some = new Selection(
-                    open, selection.named().stream().filter(open::contains).collect(Collectors.toSet()));
-            run(changes, some);
+            run(changes, selection.only(open::contains));
         }
     }
 

@@ -25,6 +25,7 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -38,6 +39,9 @@ import java.util.function.Predicate;
 
 /** One job of a trial on one cluster. Its methods ask Nomad and Consul, and throw a {@link ClientException} if these do not answer. */
 public final class TrialJob {
+    /** For a client that is back to report what it has done meanwhile. */
+    private static final Duration TO_HEAR_OF_ALL_RUNS = Duration.ofSeconds(3);
+
     /** The name of its file. */
     public final String file;
 
@@ -48,11 +52,15 @@ public final class TrialJob {
     public final Duration startLimit;
     final JobNeeds.Dispatch dispatch;
 
+    /** The job that was submitted. It differs from {@link #running} for a launch of a periodic or parameterized job. */
+    final RunningJob submitted;
+
     TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
         this.running = new RunningJob(cluster, planned.spec(), planned.model());
+        this.submitted = running;
         this.model = planned.model();
         this.startLimit = new JobTimes(planned.spec()).startLimit();
         this.groups = model.groups().stream()
@@ -65,8 +73,26 @@ public final class TrialJob {
                 .toList();
     }
 
+    /** One launch of a batch job. */
+    TrialJob(TrialJob job, RunningJob launch) {
+        this.file = job.file;
+        this.substitutes = job.substitutes;
+        this.dispatch = job.dispatch;
+        this.running = launch;
+        this.submitted = job.submitted;
+        this.model = job.model;
+        this.startLimit = job.startLimit;
+        this.groups = job.groups.stream().map(group -> group.in(launch.id())).toList();
+    }
+
+    /** That in its file. */
     public String id() {
-        return running.id();
+        return submitted.id();
+    }
+
+    /** When Nomad would launch it next; empty unless it is periodic. */
+    public Optional<Instant> nextLaunch() {
+        return model.periodic().flatMap(any -> submitted.nomad().jobs().nextLaunch(submitted.spec()));
     }
 
     public JobSpec spec() {
@@ -113,6 +139,9 @@ public final class TrialJob {
      * a check that runs seldom costs no time.
      */
     Duration stableTime(Collection<ServiceProbe> probes) {
+        if (isBatch()) {
+            return TO_HEAR_OF_ALL_RUNS;
+        }
         Duration byChecks = new JobTimes(spec()).look();
         boolean isAsked = groups.stream()
                 .allMatch(group -> !group.services().isEmpty()
@@ -132,7 +161,7 @@ public final class TrialJob {
         return groups.stream().anyMatch(group -> other.groups.stream().anyMatch(group::looksUp));
     }
 
-    /** Why not all instances are healthy; empty if they are, and no others run. */
+    /** Why not all instances are healthy; empty if they are, and no others run. A batch job must be over instead. */
     public Optional<String> shortcomings() {
         return shortcomings(allocation -> true, Map.of());
     }
@@ -149,6 +178,9 @@ public final class TrialJob {
     /** The same for health that was read before. */
     Optional<String> shortcomings(
             List<AllocationHealth> all, Predicate<Allocation> counts, Map<Group, String> excused) {
+        if (isBatch()) {
+            return Optional.of("its work is not over").filter(any -> !running.isOver());
+        }
         List<String> found = new ArrayList<>();
         for (Group group : groups) {
             List<AllocationHealth> own = all.stream()
@@ -193,7 +225,8 @@ public final class TrialJob {
 
     /** The groups of which Nomad cannot place an allocation now, each with the reason. */
     public Map<Group, String> unplaced() {
-        List<Evaluation> evaluations = running.nomad().jobs().history(id()).evaluations();
+        List<Evaluation> evaluations =
+                running.nomad().jobs().history(running.id()).evaluations();
         Map<Group, String> reasons = new LinkedHashMap<>();
         if (evaluations.stream().anyMatch(evaluation -> evaluation.status().equals("blocked"))) {
             // The scheduler's latest run tells: a blocked evaluation may be older than the placement.
@@ -226,6 +259,7 @@ public final class TrialJob {
     boolean isGivenUp() {
         List<Allocation> all = running.allocations();
         return !isSystem()
+                && !isBatch()
                 && groups.stream().anyMatch(group -> {
                     return group.block().reschedule().isOff()
                             && all.stream()

@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +47,8 @@ public final class TrialJobs {
     private final List<TrialJob> current;
     /** The other version of each; none if the jobs have only one. */
     private volatile List<TrialJob> others = List.of();
+
+    private volatile Duration workTime = Duration.ZERO;
 
     private final Cluster cluster;
     private final Story story;
@@ -82,6 +85,32 @@ public final class TrialJobs {
 
     public List<Group> groups() {
         return all.stream().flatMap(job -> job.groups.stream()).toList();
+    }
+
+    /** Whether a task that runs has been restarted as often as its file allows. */
+    public boolean haveUsedUpAttempts() {
+        return running().stream().anyMatch(one -> groups().stream()
+                .filter(group -> group.has(one))
+                .flatMap(group -> group.block().tasks().stream())
+                .anyMatch(task -> Optional.ofNullable(one.taskStates().get(task.name()))
+                        .filter(state ->
+                                state.restarts() >= Math.max(1, task.restart().attempts()))
+                        .isPresent()));
+    }
+
+    /** Whether they are batch jobs, whose work each round launches anew. */
+    public boolean areBatchJobs() {
+        return all.stream().allMatch(TrialJob::isBatch);
+    }
+
+    /** How long the slowest batch job took without a disturbance; zero without one. */
+    public Duration workTime() {
+        return workTime;
+    }
+
+    /** From now on each job is another of the same id. */
+    void replaceAll(UnaryOperator<TrialJob> change) {
+        List.copyOf(current).forEach(job -> current.set(current.indexOf(job), change.apply(job)));
     }
 
     /** These jobs, which {@link #switchVersions} turns into the next ones, of the same ids in the same order. */
@@ -218,12 +247,13 @@ public final class TrialJobs {
 
     /** Call it between the start and a disturbance; see {@link #awaitDeploymentEnd}. */
     public void awaitDeployments() {
-        all.stream().filter(job -> !job.deploymentMayHang()).forEach(this::awaitDeploymentEnd);
+        all.stream().filter(job -> !job.deploymentMayHang() && !job.isBatch()).forEach(this::awaitDeploymentEnd);
     }
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
     private Optional<String> awaitEnd(TrialJob job) {
         RunningJob work = story.step("start the work of job " + job.id(), () -> job.running.work(job.dispatch));
+        long began = cluster.timeline().nanos();
         AtomicReference<String> lastReport = new AtomicReference<>("");
         StartWatch watch = new StartWatch(work, words -> story.step(words, () -> lastReport.set(". " + words)));
         try {
@@ -234,6 +264,7 @@ public final class TrialJobs {
                 long complete = work.allocations().stream()
                         .filter(one -> one.clientStatus().equals("complete"))
                         .count();
+                workTime = Collections.max(List.of(workTime, cluster.timeline().since(began)));
                 Optional<String> missing = Optional.of(
                                 complete + " of " + job.count() + " allocations have completed" + lastReport.get())
                         .filter(any -> complete < job.count());
@@ -294,8 +325,8 @@ public final class TrialJobs {
                 .map(job -> job.stableTime(probes))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        Duration extended =
-                limit.plusSeconds(all.stream().mapToInt(TrialJob::count).sum());
+        Duration extended = limit.plus(workTime)
+                .plusSeconds(all.stream().mapToInt(TrialJob::count).sum());
         try {
             return waits.until(what, extended, stableFor, lastChange, () -> {
                 Optional<String> missing = all.stream()

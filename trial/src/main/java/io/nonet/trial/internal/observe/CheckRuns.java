@@ -49,6 +49,7 @@ public final class CheckRuns implements AutoCloseable {
     /** When the latest fault took effect, on the timeline. */
     private long since;
 
+    private boolean runsDuring = true;
     private volatile boolean isRunning;
     private volatile boolean isEnding;
     private volatile Optional<String> lastError = Optional.empty();
@@ -58,6 +59,11 @@ public final class CheckRuns implements AutoCloseable {
         this.moments = moments;
         this.timeline = timeline;
         this.waits = new Waits(timeline);
+    }
+
+    /** For work that is unfinished during the disturbance. */
+    public void onlyBeforeAndAfter() {
+        runsDuring = false;
     }
 
     public boolean exists() {
@@ -81,7 +87,7 @@ public final class CheckRuns implements AutoCloseable {
     /** Call it whenever a fault takes effect. Begins to run the check again and again, unless it runs already. */
     public void begin() {
         since = timeline.nanos();
-        if (exists() && repeating == null) {
+        if (exists() && runsDuring && repeating == null) {
             isEnding = false;
             repeating = RepeatedWork.start(PAUSE, List.of(() -> {
                 if (!isEnding) {

@@ -66,6 +66,7 @@ public final class JobWatch implements AutoCloseable {
         this.cluster = cluster;
         this.jobs = jobs;
         this.endedBefore = jobs.all.stream()
+                .filter(job -> !job.isBatch())
                 .flatMap(job -> job.running.allocations().stream())
                 .filter(Allocation::isEnded)
                 .map(Allocation::id)

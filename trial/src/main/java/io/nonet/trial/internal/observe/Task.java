@@ -37,6 +37,21 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
         return tasks(nomad, nomad.allocations().read(allocation).orElseThrow());
     }
 
+    /** One task of an allocation, with its current state. */
+    public static Task named(NomadClient nomad, Allocation allocation, String name) {
+        return of(nomad, allocation.id()).stream()
+                .filter(task -> task.name.equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The events that it has had since this state was read. */
+    public List<Event> newEvents() {
+        return reload().state.events().stream()
+                .filter(event -> !state.events().contains(event))
+                .toList();
+    }
+
     private static List<Task> tasks(NomadClient nomad, Allocation allocation) {
         return allocation.taskStates().entrySet().stream()
                 .map(task -> new Task(nomad, allocation, task.getKey(), task.getValue()))

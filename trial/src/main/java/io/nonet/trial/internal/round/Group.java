@@ -3,6 +3,7 @@ package io.nonet.trial.internal.round;
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
@@ -10,7 +11,9 @@ import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,19 +21,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A group of a job that gets allocations.
  *
  * @param job the job's id
+ * @param isSystem whether it runs on each client, in a job of the type {@code system} or {@code sysbatch}
  * @param count the number of its instances in this cluster
  * @param jobUpdate the job's own block {@code update}
  * @param nomad the version of Nomad that schedules it
  */
-public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock block, int count, String nomad) {
+public record Group(
+        String job, boolean isSystem, Strategy jobUpdate, GroupBlock block, int count, String nomad, boolean isBatch) {
     /** Default of the clients' {@code max_kill_timeout}. */
     public static final Duration MAX_KILL_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Pattern NAMES_CONSUL = Pattern.compile("(?i)consul|\\b(850[0-3]|8600)\\b");
 
     private static final Duration USUAL_KILL_TIMEOUT = Duration.ofSeconds(5);
 
@@ -38,7 +47,28 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
     private static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
-        return new Group(job.id(), job.isSystem(), job.update(), block, count, nomad);
+        return new Group(job.id(), job.isEverywhere(), job.update(), block, count, nomad, job.isBatch());
+    }
+
+    /** Those that these jobs would have in a cluster, before Nomad has planned them. */
+    public static List<Group> allOf(List<JobModel> jobs, Topology topology) {
+        return jobs.stream()
+                .flatMap(job -> job.groups().stream()
+                        .map(group -> of(
+                                job,
+                                group,
+                                group.count()
+                                        * (job.isEverywhere()
+                                                ? topology.nomadClients().size()
+                                                : 1),
+                                Placement.scheduler(topology))))
+                .filter(group -> group.count() > 0)
+                .toList();
+    }
+
+    /** The same group in a job that Nomad has launched from its own. */
+    public Group in(String launch) {
+        return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch);
     }
 
     public String name() {
@@ -122,11 +152,7 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     /** A task's own {@code shutdown_delay}, which Nomad waits for between its event {@code Killing} and the signal. */
     public Duration shutdownDelay(String task) {
-        return block.tasks().stream()
-                .filter(own -> own.name().equals(task))
-                .map(TaskBlock::shutdownDelay)
-                .findFirst()
-                .orElse(Duration.ZERO);
+        return task(task).map(TaskBlock::shutdownDelay).orElse(Duration.ZERO);
     }
 
     /** How long Nomad lets a task take to stop. */
@@ -184,6 +210,56 @@ public record Group(String job, boolean isSystem, Strategy jobUpdate, GroupBlock
 
     public boolean revertsByItself() {
         return block.update().autoRevert().orElse(false);
+    }
+
+    /** Whether anything in its file depends on Consul. A template in a file of the task may. */
+    public boolean usesConsul() {
+        return block.allServices().stream().anyMatch(service -> !service.isInNomad())
+                || block.templates().stream()
+                        .anyMatch(template -> template.isInFile()
+                                || template.calls().stream()
+                                        .anyMatch(call -> call.source().isConsul()))
+                || block.tasks().stream()
+                        .flatMap(task -> task.texts().get().stream())
+                        .anyMatch(NAMES_CONSUL.asPredicate());
+    }
+
+    /** How often Nomad replaces an instance that has failed; empty for no limit. Nomad's defaults depend on the job's type. */
+    public Optional<Integer> replacements() {
+        if (isSystem) {
+            return Optional.of(0);
+        }
+        GroupBlock.Reschedule own = block.reschedule();
+        return own.isUnlimited().orElse(!isBatch)
+                ? Optional.empty()
+                : own.attempts().or(() -> Optional.of(isBatch ? 1 : 0));
+    }
+
+    /** How long Nomad waits before it replaces the first instance that has failed. */
+    public Duration rescheduleDelay() {
+        return block.reschedule().delay().orElse(Duration.ofSeconds(isBatch ? 5 : 30));
+    }
+
+    /** Whether Nomad stops trying for good if this task fails often enough. It counts only the attempts within each interval. */
+    public boolean isGivenUpFor(TaskBlock task) {
+        Duration life = task.restart().toUseUp().plus(rescheduleDelay());
+        Predicate<Integer> fitTheInterval = times -> block.reschedule()
+                .interval()
+                .filter(interval -> times > 0 && life.multipliedBy(times).compareTo(interval) >= 0)
+                .isEmpty();
+        return task.restart().fails()
+                && task.restart().canBeUsedUp()
+                && replacements().filter(fitTheInterval).isPresent();
+    }
+
+    /** Its task of this name; empty for one that Nomad adds. */
+    public Optional<TaskBlock> task(String name) {
+        return block.tasks().stream().filter(task -> task.name().equals(name)).findFirst();
+    }
+
+    /** The checks of its services. */
+    public List<CheckBlock> checks() {
+        return services().stream().flatMap(service -> service.checks().stream()).toList();
     }
 
     public boolean usesVault() {

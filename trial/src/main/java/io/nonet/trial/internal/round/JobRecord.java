@@ -40,6 +40,10 @@ public record JobRecord(
         phases = List.copyOf(phases);
     }
 
+    public boolean isBatch() {
+        return groups.stream().anyMatch(seen -> seen.group().isBatch());
+    }
+
     public Group group(String name) {
         return groups.stream()
                 .map(GroupRecord::group)

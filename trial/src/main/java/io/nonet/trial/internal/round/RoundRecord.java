@@ -97,6 +97,7 @@ public record RoundRecord(
     /** Whether nothing stands in for the group's only instance. */
     public boolean isSingle(Group group) {
         return group.count() == 1
+                && !group.isBatch()
                 && (group.services().isEmpty()
                         || group.services().stream()
                                 .anyMatch(service -> instances(service.name()) == 1

@@ -65,7 +65,7 @@ public sealed interface Sighting {
     /**
      * The job's templates at the end of a long outage.
      *
-     * @param system {@code Consul} or {@code Vault}
+     * @param system {@code Consul}, {@code Nomad} or {@code Vault}
      * @param killed the tasks of those that have used up their retries
      * @param hasRetriesLeft whether another may still do so
      */
@@ -86,6 +86,36 @@ public sealed interface Sighting {
      * @param wereKilled whether Nomad has killed them for their failed logins
      */
     record Sealed(boolean neededToken, boolean wereKilled) implements Sighting {}
+
+    /**
+     * The tasks of an instance were frozen.
+     *
+     * @param task one of them, in words
+     * @param time until they had ended, or Nonet let them go on
+     * @param computed when Nomad would have told them to stop; empty unless that was too long to wait for
+     */
+    record Hung(
+            String group,
+            String task,
+            Duration time,
+            boolean wasNoticed,
+            boolean wasRestarted,
+            Optional<Duration> computed)
+            implements Sighting {}
+
+    /**
+     * A task was killed at each start.
+     *
+     * @param isUsedUp whether that has used up its attempts; else it would have taken too long
+     * @param isGone whether Nomad has neither restarted nor replaced it then
+     */
+    record Crashed(String group, String task, int times, boolean isUsedUp, boolean isGone) implements Sighting {}
+
+    /** A new instance could not download an artifact between these moments of the timeline. */
+    record NoArtifact(String group, String task, long from, long to) implements Sighting {}
+
+    /** How many launches of a periodic job its schedule had in a round, and how many Nomad has made. */
+    record Launches(int due, int made, boolean prohibitsOverlap) implements Sighting {}
 
     /** The calls of a group to a service were not broken, or the fault has met none. */
     record MissedCalls(String group, String service, String why) implements Sighting {}

@@ -4,7 +4,11 @@ package io.nonet.trial.internal.round;
 public enum Trait {
     /** It kills a task. */
     KILLS_TASK,
-    /** It drains a client. */
+    /** It makes a task hang. */
+    FREEZES_TASK,
+    /** It has a task fail again and again. */
+    USES_UP_ATTEMPTS,
+    /** Nomad moves instances, as in a drain. */
     DRAINS,
     /** It rolls out a new version. */
     UPDATES,

@@ -60,9 +60,9 @@ final class Agenda {
         unfinished.remove(disturbance);
     }
 
-    /** Notes a skipped disturbance that nobody asked for by name. */
-    void skipped(TrialPlan.Skip skip) {
-        skipped.add(skip.toString());
+    /** Notes a disturbance that has no result, and that nobody asked for by name. */
+    void leftOut(String words) {
+        skipped.add(words);
     }
 
     /** Those, in words. */

@@ -11,10 +11,10 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.jobs.AppArmorProfiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.traffic.Edge;
 import java.util.List;
@@ -87,16 +87,22 @@ final class ClusterTrial {
             cluster.timeline().keepSecret(SecretValues.toHide(request.bodies()));
             ParsedJobs parsed = parser.apply(cluster);
             List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
-                    .filter(job -> !isLeftOut(job))
+                    .filter(job -> !job.model().isBatch())
                     .toList();
-            List<AdaptedJob> read = lasting(parsed.jobs());
+            List<AdaptedJob> read = running(parsed);
             request.requireCachesIn(read);
             TrialJobs jobs = TrialJobs.plan(cluster, read);
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
-            List<ServiceProbe> probes = ServiceProbe.choose(jobs.groups(), request.service(), request.requests());
+            // Nothing of a batch job runs between the rounds.
+            List<Group> asked = jobs.areBatchJobs() && !request.onlyStarts() ? List.of() : jobs.groups();
+            List<ServiceProbe> probes = ServiceProbe.choose(asked, request.service(), request.requests());
 
-            var unusedUntilTheJobsRun = request.recordsByProbe(probes, jobs.groups());
+            var unusedUntilTheJobsRun = request.recordsByProbe(probes, asked);
             request.through().ifPresent(balancer -> Edge.requireTags(balancer, probes));
+            new FileChoice(jobs.groups(), cluster.topology())
+                    .leftOutBy(request.selection().all())
+                    .forEach(words ->
+                            agenda.leftOut(cluster.timeline().redaction().apply(words)));
             Selection own = request.selection().only(place::takes);
             TrialPlan plan = specs(old).equals(specs(read))
                     ? TrialPlan.ofUnchanged(own, cluster.topology(), jobs.groups())
@@ -142,26 +148,20 @@ final class ClusterTrial {
         return jobs.stream().map(AdaptedJob::spec).toList();
     }
 
-    /** Jobs that end by themselves cannot be disturbed. */
-    private boolean isLeftOut(AdaptedJob job) {
-        return !request.onlyStarts() && job.model().isBatch();
-    }
-
     /** The jobs to run. */
-    private List<AdaptedJob> lasting(List<AdaptedJob> all) {
-        List<AdaptedJob> batch = all.stream().filter(this::isLeftOut).toList();
-        if (batch.size() == all.size()) {
-            PlannedJob.requireLongRunning(all.get(0).file(), all.get(0).spec());
-        }
+    private List<AdaptedJob> running(ParsedJobs parsed) {
+        List<AdaptedJob> running = parsed.running(request.onlyStarts());
+        List<AdaptedJob> batch =
+                parsed.jobs().stream().filter(job -> !running.contains(job)).toList();
         for (AdaptedJob job : batch) {
             String name = job.file().name();
-            story.warn(name + " is left out: its job ends by itself. Test it with --against none.");
+            story.warn(name + " is left out: its job ends by itself. Try it without the others.");
             if (!request.foundInFolder().contains(name)) {
                 agenda.notDone(
                         FindingType.INCONCLUSIVE,
                         name + " was not tried, since its job ends by itself. Leave it out, or name its folder.");
             }
         }
-        return all.stream().filter(job -> !batch.contains(job)).toList();
+        return running;
     }
 }

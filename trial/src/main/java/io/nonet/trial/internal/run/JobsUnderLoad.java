@@ -89,7 +89,7 @@ final class JobsUnderLoad {
         Clients clients = new Clients(cluster, jobs, disturbed::contains);
         try {
             jobs.awaitDeployments();
-            Disks disks = new Disks(cluster, jobs, request.looksAtFiles());
+            Disks disks = new Disks(cluster, jobs, request.looksAtFiles() && !jobs.areBatchJobs());
             Duration timeout = request.limits().requestTimeout();
             Limits limits = request.limits()
                     .withRequestTimeout(clients.start(

@@ -46,6 +46,17 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
         return new ParsedJobs(jobs, OldVersions.blamed(() -> parser.apply(both.subList(0, old.size()))));
     }
 
+    /** Those of some jobs that run. Beside jobs that go on, a batch job is left out of a trial with disturbances. */
+    public static List<AdaptedJob> running(List<AdaptedJob> jobs, boolean onlyStarts) {
+        List<AdaptedJob> lasting =
+                jobs.stream().filter(job -> !job.model().isBatch()).toList();
+        return onlyStarts || lasting.isEmpty() ? jobs : lasting;
+    }
+
+    public List<AdaptedJob> running(boolean onlyStarts) {
+        return running(jobs, onlyStarts);
+    }
+
     public List<AdaptedJob> ofAllVersions() {
         return Stream.concat(jobs.stream(), old.stream()).toList();
     }

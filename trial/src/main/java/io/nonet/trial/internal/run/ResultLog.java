@@ -86,6 +86,23 @@ final class ResultLog {
             round.forEach(one -> putOff(one, "the host was too busy"));
             return;
         }
+        Disturbance first = round.get(0);
+        Optional<String> unproved = verdicts.stream()
+                .flatMap(one -> one.findings().stream())
+                .filter(FindingType.NOT_SHOWN::matches)
+                .map(Finding::text)
+                .findFirst();
+        if (unproved.isPresent()
+                && request.selection().calledFor().containsKey(first)
+                && verdicts.stream().noneMatch(one -> one.verdict() == Verdict.FAILED)) {
+            // Nobody has asked for it, so it does not put the other results in doubt.
+            skip(new TrialPlan.Skip(
+                    first,
+                    false,
+                    "it showed nothing. " + unproved.get().lines().findFirst().orElse(""),
+                    Optional.empty()));
+            return;
+        }
         for (Disturbance disturbance : round) {
             List<String> others = round.stream()
                     .filter(other -> other != disturbance)
@@ -168,10 +185,18 @@ final class ResultLog {
                             new Ending(Verdict.INCONCLUSIVE, reason),
                             List.of(FindingType.SKIPPED.finding(reason))));
         } else {
-            story.step(skip.toString(), () -> agenda.skipped(skip));
-            agenda.finish(skip.disturbance());
-            place.passesOver(skip.disturbance(), "skipped, because " + skip.because());
+            skip(skip);
         }
+    }
+
+    private void skip(TrialPlan.Skip skip) {
+        story.step(
+                skip.toString(),
+                () -> agenda.leftOut(place.timeline().redaction().apply(skip.toString())));
+        agenda.finish(skip.disturbance());
+        place.passesOver(
+                skip.disturbance(),
+                "skipped, because " + place.timeline().redaction().apply(skip.because()));
     }
 
     /** Runs one control for all failures that need it, and records them as they stand then. Returns the ending as it stands. */

@@ -12,9 +12,11 @@ import io.nonet.trial.internal.disturb.Stage;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.WorkLaunch;
 import io.nonet.trial.internal.observe.CheckRuns;
 import io.nonet.trial.internal.observe.ClusterWatch;
 import io.nonet.trial.internal.observe.JobWatch;
+import io.nonet.trial.internal.observe.LaunchWatch;
 import io.nonet.trial.internal.observe.Leftovers;
 import io.nonet.trial.internal.observe.TaskOutput;
 import io.nonet.trial.internal.round.CheckRecord;
@@ -74,6 +76,9 @@ final class Round {
         this.random = random;
         this.check = new CheckRuns(
                 setup.check(), phase -> new Moment(cluster, label, phase, setup.addresses()), cluster.timeline());
+        if (jobs.areBatchJobs()) {
+            check.onlyBeforeAndAfter();
+        }
     }
 
     static String label(List<Disturbance> disturbances) {
@@ -92,6 +97,15 @@ final class Round {
         check.before().ifPresent(error -> {
             throw new InconclusiveException("Your check fails before the disturbance: " + error);
         });
+        if (jobs.areBatchJobs()) {
+            // The work would be over by the time of the next heartbeat.
+            setup.heartbeats()
+                    .await(
+                            impact.has(Trait.TAKES_CLIENT_AWAY) && !impact.has(Trait.DRAINS)
+                                    ? cluster.topology().nomadClients()
+                                    : List.of());
+            WorkLaunch.of(cluster, jobs);
+        }
     }
 
     /**
@@ -111,8 +125,10 @@ final class Round {
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
                         cluster, setup.disturbed()::contains, setup.clients()::control, relayFailures);
-                JobWatch watch = new JobWatch(cluster, jobs)) {
+                JobWatch watch = new JobWatch(cluster, jobs);
+                LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(stage, watch, disks);
+            jobs.all.forEach(job -> launches.of(job).ifPresent(seen -> stage.notes.saw(job, seen)));
             Optional<CheckRecord> runs = endCheck();
             List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());
             Map<TrialJob, String> lacking = unhealthyJobs(watch, !stage.notes.isHopeless());
@@ -181,10 +197,26 @@ final class Round {
             disks = compareDisks(disks);
             leftBefore = left;
             left = stage.victims.left();
-        } while (!left.isEmpty() && !left.equals(leftBefore) && unhealthy.isEmpty() && !stage.notes.hasWaitedInVain());
+        } while (!left.isEmpty()
+                && !jobs.areBatchJobs()
+                && !left.equals(leftBefore)
+                && unhealthy.isEmpty()
+                && !stage.notes.hasWaitedInVain());
         String why = unhealthy.isEmpty() && !stage.notes.hasWaitedInVain() ? "" : ", since a job had failed before";
-        left.forEach((group, things) ->
-                stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why));
+        left.forEach((group, things) -> {
+            // A batch job has one launch in a round, so one hit must do. Its result names the rest.
+            if (!group.isBatch() || jobs.of(group).groups.stream().allMatch(stage.victims::spared)) {
+                stage.notes.notShown(jobs.of(group), "it did not hit " + Phrases.some(things) + why);
+            }
+        });
+        jobs.all.stream()
+                .filter(job -> job.isBatch()
+                        && job.groups.stream().allMatch(group -> watch.down
+                                .of(group)
+                                .filter(over -> over.first() < stage.faults.injectedAt())
+                                .isPresent()))
+                .filter(any -> impact.kind() == Kind.INDIRECT)
+                .forEach(job -> stage.notes.notShown(job, "its work was over before the fault"));
         cluster.timeline().snapshot().ofType(Observation.Fault.class).stream()
                 .filter(fault -> fault.nanos() > stage.begin
                         && fault.observation().endedEarly().orElse(false))

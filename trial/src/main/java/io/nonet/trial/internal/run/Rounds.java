@@ -18,6 +18,7 @@ import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,7 +196,9 @@ final class Rounds {
         Round round = round(disturbances, Disturber.of(disturbances));
         try {
             story.step("prepare the jobs for " + label, () -> {
-                if (!areBack) {
+                // A check_restart takes an attempt, and what an earlier round has left of those must not decide.
+                if (!areBack
+                        || (Disturber.of(disturbances).impact().has(Trait.FREEZES_TASK) && jobs.haveUsedUpAttempts())) {
                     restart();
                 }
                 if (Disturber.of(disturbances).needsDependencies()
@@ -241,6 +244,9 @@ final class Rounds {
     private void restart() {
         story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
                 .recover(Polling.READY_AGAIN));
+        if (jobs.areBatchJobs()) {
+            return;
+        }
         jobs.remove();
         jobs.start(setup.clients().probes()).ifPresent(problem -> {
             throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);

@@ -4,7 +4,6 @@ import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
@@ -49,22 +48,13 @@ public final class Shares {
     private final TrialPlan plan;
     private final List<Disturbance> together;
 
-    /** @param sharesRounds whether agents may be lost together */
+    /**
+     * @param jobs those that run
+     * @param sharesRounds whether agents may be lost together
+     */
     public Shares(Selection selection, Topology topology, List<JobModel> jobs, boolean sharesRounds) {
         this.topology = topology;
-        this.groups = jobs.stream()
-                .filter(job -> !job.isBatch())
-                .flatMap(job -> job.groups().stream()
-                        .map(group -> Group.of(
-                                job,
-                                group,
-                                group.count()
-                                        * (job.isSystem()
-                                                ? topology.nomadClients().size()
-                                                : 1),
-                                Placement.scheduler(topology))))
-                .filter(group -> group.count() > 0)
-                .toList();
+        this.groups = Group.allOf(jobs, topology);
         this.plan = TrialPlan.of(selection, topology, groups);
         // A single instance is sure to notice the loss of its agent. An agent that is a server would take the quorum
         // with it.
@@ -72,6 +62,7 @@ public final class Shares {
                 !hasSingle() && topology.nomadClients().stream().noneMatch(client -> client.is(Role.CONSUL_SERVER));
         this.together = plan.runs().stream()
                 .filter(one -> sharesRounds
+                        && groups.stream().noneMatch(Group::isBatch)
                         && Disturber.of(one) instanceof AgentLoss loss
                         && (sparesAnAgent || !loss.impact().has(Trait.HITS_CLIENT)))
                 .toList();

@@ -36,7 +36,20 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
     }
 
     public static TrialPlan of(Selection selection, Topology topology, List<Group> groups) {
-        return plan(selection, topology, disturber -> disturber.whyPointless(topology, groups));
+        return plan(selection, topology, disturber -> whyPointless(disturber, topology, groups));
+    }
+
+    static Optional<String> whyPointless(Disturber disturber, Topology topology, List<Group> groups) {
+        if (groups.stream().anyMatch(Group::isBatch)) {
+            if (!disturber.suitsBatchJobs()) {
+                return Optional.of("it does not apply to a batch job");
+            }
+            if (disturber.impact().has(Trait.TAKES_CLIENT_AWAY)
+                    && groups.stream().allMatch(Group::isSystem)) {
+                return Optional.of("the work of a sysbatch job goes with its client");
+            }
+        }
+        return disturber.whyPointless(topology, groups);
     }
 
     /** The same for jobs that do not differ from their old versions. */
@@ -46,7 +59,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
                 topology,
                 disturber -> disturber.impact().has(Trait.CHANGES_FILE)
                         ? Optional.of("the old version is the same job as the new one")
-                        : disturber.whyPointless(topology, groups));
+                        : whyPointless(disturber, topology, groups));
     }
 
     private static TrialPlan plan(

@@ -10,6 +10,7 @@ import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
@@ -80,6 +81,17 @@ public record TrialRequest(
                 hasControl,
                 looksAtFiles,
                 writes);
+    }
+
+    /** The same with the disturbances that its jobs call for in this cluster. */
+    public TrialRequest forJobs(ParsedJobs parsed, Topology topology) {
+        return with(
+                files,
+                selection.forJobs(
+                        parsed.running(onlyStarts()).stream()
+                                .map(AdaptedJob::model)
+                                .toList(),
+                        topology));
     }
 
     /** One that only starts its jobs. */

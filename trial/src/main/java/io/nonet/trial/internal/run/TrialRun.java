@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.Check;
@@ -13,6 +15,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
@@ -65,7 +68,7 @@ public final class TrialRun {
      * @param parser gives the jobs on a cluster
      */
     public static TrialResult run(TrialRequest request, Function<Cluster, ParsedJobs> parser, List<Cluster> clusters) {
-        TrialRun run = new TrialRun(request, parser, List.of());
+        TrialRun run = new TrialRun(choosing(request, parser, clusters.get(0)), parser, List.of());
         List<Part> parts = run.runAll(clusters.stream().map(TrialCluster::of).toList(), false);
         return run.result(parts, parts);
     }
@@ -101,6 +104,19 @@ public final class TrialRun {
         return run.result(
                 Stream.concat(parts.stream(), Stream.of(last)).toList(),
                 Stream.concat(Stream.of(last), unexplained).toList());
+    }
+
+    /** What keeps the jobs from being read here does so again in the trial, which tells it. */
+    private static TrialRequest choosing(TrialRequest request, Function<Cluster, ParsedJobs> parser, Cluster cluster) {
+        if (!request.selection().followsFiles()) {
+            return request;
+        }
+        try {
+            cluster.timeline().keepSecret(request.secrets().get());
+            return request.forJobs(parser.apply(cluster), cluster.topology());
+        } catch (JobFileException | ClientException | MachineException e) {
+            return request;
+        }
     }
 
     private Part runOne(TrialCluster place, boolean mayPutOff) {

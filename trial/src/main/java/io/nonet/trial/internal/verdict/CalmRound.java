@@ -92,6 +92,9 @@ final class CalmRound {
         return switch (type) {
             // The files alone show these.
             case CHANGED_PORT, REMOVED_SERVICE -> true;
+            // Nonet has brought about what these follow from, and the rest is in a file.
+            case GIVEN_UP, TEMPLATE_GAVE_UP -> true;
+            case HANGS -> hasNoCheckRestart() || !troubled.explainsTheOutcome();
             // No trouble elsewhere explains that an instance leaves its data behind, unless nothing else has moved it.
             case WRITES_LOST, DATA_LEFT_BEHIND, DATA_NOT_USED ->
                 whole.impact().kind() != Kind.INDIRECT || !troubled.explainsTheOutcome();
@@ -102,6 +105,13 @@ final class CalmRound {
             case DEPENDENCY -> hasCallerFailed() || hasCallerHungAlone();
             default -> !troubled.explainsTheOutcome();
         };
+    }
+
+    private boolean hasNoCheckRestart() {
+        return whole.groups().stream()
+                .filter(seen -> !seen.wasSpared())
+                .flatMap(seen -> seen.group().checks().stream())
+                .allMatch(check -> check.timeToRestart().isEmpty());
     }
 
     private long failingSeconds() {

@@ -137,6 +137,12 @@ public final class Causes {
                                 + "). " + remedy)));
     }
 
+    /** Whether a check has restarted the same task again. */
+    boolean hasRepeatedCheckRestart() {
+        List<Happened> restarts = events.restarts("healthcheck");
+        return restarts.stream().map(Happened::subject).distinct().count() < restarts.size();
+    }
+
     /** The first task that ended by itself or could not start, and the first that Nomad did not restart. */
     private void ends() {
         events.firstEnd().ifPresent(this::end);
@@ -160,6 +166,20 @@ public final class Causes {
                             "Nomad killed " + one.subject() + ", since it got no token from Vault: "
                                     + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
                                     + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
+        } else if (events.wasEndedBySignal(one)) {
+            found(
+                    one.task(),
+                    FindingType.ENDED_BY_SIGNAL.finding(
+                            "Nomad sent " + one.subject() + " "
+                                    + templatesOf(one.task())
+                                            .filter(template ->
+                                                    template.changeMode().equals("signal"))
+                                            .findFirst()
+                                            .map(template -> template.changeSignal()
+                                                    + ", the change_signal of its template " + template.destination())
+                                            .orElse("a signal")
+                                    + ", and that ended it (" + event.displayMessage()
+                                    + "). Every instance gets it at about the same time. A shell that starts the program without exec ends on such a signal, and so does a program that has no handler for it."));
         } else if (taken.isPresent()) {
             found(
                     one.task(),

@@ -36,6 +36,8 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
         FindingType.NOT_BACK,
         FindingType.DEPENDENCY,
         FindingType.UNHEALTHY,
+        FindingType.HANGS,
+        FindingType.GIVEN_UP,
         FindingType.NOT_REVERTED,
         FindingType.BAD_RELEASE_ACCEPTED,
         FindingType.CHANGED_PORT,
@@ -43,9 +45,24 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
     };
 
     List<Claim> all() {
+        if (job.isBatch()) {
+            return List.of(failed(Claim.DOES_WORK, any -> true).orElseGet(this::finishedItsRuns));
+        }
         return Stream.of(answers(), keepsData(), doesWork())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Claim finishedItsRuns() {
+        return findings.stream()
+                .filter(FindingType.NOT_SHOWN::matches)
+                .findFirst()
+                .map(doubt -> new Claim(Claim.DOES_WORK, Claim.NOT_SHOWN, doubt.text()))
+                .orElse(new Claim(
+                        Claim.DOES_WORK,
+                        Claim.SHOWN,
+                        "All its runs exited with 0"
+                                + (round.check().isPresent() ? ", and your check passed afterwards." : ".")));
     }
 
     private Optional<Claim> answers() {

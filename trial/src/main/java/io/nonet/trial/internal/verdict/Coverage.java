@@ -7,6 +7,7 @@ import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,9 +19,14 @@ import java.util.List;
  */
 record Coverage(List<String> asked, List<String> notChecked) {
 
+    private static final String EXIT_CODES = "the exit codes of its runs";
+
     static Coverage of(RoundRecord round, JobRecord job) {
         List<Group> groups = job.groups().stream().map(GroupRecord::group).toList();
         boolean hasCheck = round.check().isPresent();
+        if (job.isBatch()) {
+            return ofBatchJob(round, job, groups);
+        }
         List<ServiceProbe> own = round.traffic().stream()
                 .map(RoundRecord.Traffic::probe)
                 .filter(probe -> groups.stream().anyMatch(probe::reaches))
@@ -71,5 +77,20 @@ record Coverage(List<String> asked, List<String> notChecked) {
                                 ? ": this one learns of changes within 1 s, and by default that takes up to 17 s"
                                 : "")));
         return new Coverage(asked, notChecked);
+    }
+
+    private static Coverage ofBatchJob(RoundRecord round, JobRecord job, List<Group> groups) {
+        boolean hasCheck = round.check().isPresent();
+        List<String> notChecked = new ArrayList<>(job.substitutes().notChecked());
+        notChecked.add(
+                hasCheck
+                        ? "work that your check does not look at"
+                        : "whether the results of the work are right (--check COMMAND)");
+        groups.stream()
+                .filter(group -> round.impact().has(Trait.KILLS_TASK)
+                        && group.lastingTasks().size() > 1)
+                .forEach(group -> notChecked.add("a crash of any task of " + group + " but "
+                        + group.lastingTasks().get(0)));
+        return new Coverage(hasCheck ? List.of(EXIT_CODES, "your check") : List.of(EXIT_CODES), notChecked);
     }
 }

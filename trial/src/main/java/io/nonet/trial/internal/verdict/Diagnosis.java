@@ -16,6 +16,7 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
 import java.util.Comparator;
@@ -45,11 +46,20 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
             causes.findings.removeIf(cause -> Findings.isAny(
                     cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED, FindingType.CHECK_RESTART));
         }
+        if (round.impact().has(Trait.USES_UP_ATTEMPTS) || isWithoutArtifact()) {
+            // The sighting tells these, which Nonet has brought about.
+            causes.findings.removeIf(cause -> Findings.isAny(cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED));
+        }
+        if (round.impact().has(Trait.FREEZES_TASK) && !causes.hasRepeatedCheckRestart()) {
+            causes.findings.removeIf(FindingType.CHECK_RESTART::matches);
+        }
+        causes.findings.addAll(new NomadCauses(round, job, seen).find(hasSuffered, checkFailed));
         Optional<Finding> ofUpdate = ofUpdate();
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
                 causes.staleAddresses();
-            } else if (ofUpdate.isEmpty()) {
+            } else if (ofUpdate.isEmpty()
+                    && causes.findings.stream().noneMatch(FindingType.UNCHECKED_LOOKUP::matches)) {
                 round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
             }
         }
@@ -70,6 +80,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         return causes;
     }
 
+    private boolean isWithoutArtifact() {
+        return job.sightings().stream().anyMatch(Sighting.NoArtifact.class::isInstance);
+    }
+
     private Optional<Finding> ofUpdate() {
         return hasSuffered ? new UpdateCauses(round, job, seen).find() : Optional.empty();
     }
@@ -80,6 +94,10 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
 
     /** @param hasFailed whether the job has */
     List<Advice> advice(boolean hasFailed) {
+        if (job.isBatch()) {
+            // Only its owner knows whether its work may be repeated.
+            return List.of();
+        }
         List<Advice> usual = hasFailed ? adviceAfterAFailure() : adviceToASurvivor();
         return release().map(release -> adviceAfter(release, usual)).orElse(usual);
     }
@@ -115,6 +133,11 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
     }
 
     private List<Advice> adviceAfterAFailure() {
+        if (round.impact().has(Trait.FREEZES_TASK)
+                || round.impact().has(Trait.USES_UP_ATTEMPTS)
+                || isWithoutArtifact()) {
+            return new RestartJudge(round, job, seen.group()).advice();
+        }
         if (ofUpdate().isPresent()) {
             return List.of();
         }

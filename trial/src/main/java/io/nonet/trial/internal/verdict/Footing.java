@@ -3,7 +3,7 @@ package io.nonet.trial.internal.verdict;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.PortBlock;
-import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Findings;
@@ -26,36 +26,69 @@ record Footing(RoundRecord round, GroupRecord seen) {
         return Stream.concat(youngAllocation().stream(), spareClient().stream()).toList();
     }
 
-    /** The grace of a service in the group begins with the allocation, and not again with a task (Nomad's issue 9431). */
-    private Optional<Finding> youngAllocation() {
+    /** The checks that have spared a restarted task only since its allocation was young (Nomad's issue 9431). */
+    private Stream<CheckBlock> stillInGrace() {
         Optional<Duration> youngest = new TaskEvents(seen.group(), seen.before(), seen.seen())
                 .all().stream()
                         .filter(one -> one.event().type().equals("Restarting")
                                 && seen.group().lastingTasks().contains(one.task()))
                         .flatMap(one -> age(one).stream())
                         .min(Comparator.naturalOrder());
-        for (ServiceBlock service : seen.group().block().services()) {
-            for (CheckBlock check : service.checks()) {
-                Duration grace = check.restartGrace().orElse(Duration.ZERO);
-                int limit = check.restartLimit().orElse(0);
-                if (limit > 0
-                        && youngest.filter(age -> age.compareTo(grace) < 0).isPresent()) {
-                    return Optional.of(
-                            Findings.at(
-                                    check.origin(),
-                                    FindingType.YOUNG_ALLOCATION.finding(
-                                            "This pass rests on a young allocation. The grace of the check_restart of service "
-                                                    + service.name()
-                                                    + " counts from the start of the allocation, and its "
-                                                    + Phrases.time(grace) + " were not over."
-                                                    + " Later, a task that has crashed gets only "
-                                                    + Phrases.seconds(
-                                                            check.interval().multipliedBy(limit - 1L))
-                                                    + " to pass the check again. A service in the task gets its grace at each start.")));
-                }
+        return seen.group().block().services().stream()
+                .flatMap(service -> service.checks().stream())
+                .filter(check -> check.timeToRestart().isPresent()
+                        && youngest.filter(age ->
+                                        age.compareTo(check.restartGrace().orElse(Duration.ZERO)) < 0)
+                                .isPresent());
+    }
+
+    private Optional<Finding> youngAllocation() {
+        return stillInGrace()
+                .findFirst()
+                .map(check -> Findings.at(
+                        check.origin(),
+                        FindingType.YOUNG_ALLOCATION.finding(
+                                "This pass rests on a young allocation. " + grace(check))));
+    }
+
+    private String grace(CheckBlock check) {
+        return "The grace of the check_restart in " + seen.group()
+                + " counts from the start of the allocation, and its "
+                + Phrases.time(check.restartGrace().orElseThrow()) + " were not over."
+                + " Later, a task that has crashed gets only "
+                + Phrases.seconds(check.timeToRestart().orElseThrow())
+                + " to pass the check again. A service in the task gets its grace at each start.";
+    }
+
+    /** The failure of a single instance that its {@code check_restart} would have interrupted in its start, had it been older; with the cause. */
+    List<Finding> outageWhenOlder() {
+        Duration down = round.downFor(seen);
+        Duration limit = round.limits().acceptableOutage();
+        Duration delay = seen.group().block().tasks().stream()
+                .filter(TaskBlock::isMain)
+                .map(task -> task.restart().longestDelay())
+                .min(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        if (!round.impact().has(Trait.KILLS_TASK) || !round.isSingle(seen.group()) || down.compareTo(limit) > 0) {
+            return List.of();
+        }
+        for (CheckBlock check : stillInGrace().toList()) {
+            Duration wasted = check.timeToRestart().orElseThrow();
+            // The check fails up to one cycle after the crash, and passes up to one after the start.
+            boolean interruptsTheStart =
+                    wasted.compareTo(delay) > 0 && wasted.plus(check.cycle()).compareTo(down) < 0;
+            if (interruptsTheStart && down.plus(wasted).compareTo(limit) > 0) {
+                return List.of(
+                        FindingType.OUTAGE.finding(
+                                "Computed, not waited for: " + seen.group() + " was down for " + Phrases.seconds(down)
+                                        + ". In an older allocation its check_restart interrupts that start, and it is down for at least "
+                                        + Phrases.seconds(down.plus(wasted))
+                                        + round.limits().tooLong(),
+                                down.plus(wasted)),
+                        Findings.at(check.origin(), FindingType.CHECK_RESTART.finding(grace(check))));
             }
         }
-        return Optional.empty();
+        return List.of();
     }
 
     private static Optional<Duration> age(Happened one) {

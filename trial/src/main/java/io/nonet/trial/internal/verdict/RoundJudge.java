@@ -13,6 +13,7 @@ import io.nonet.observe.Observation.JobTried.Single;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.advice.DryRunNotes;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -186,9 +187,13 @@ public final class RoundJudge {
                                 .flatMap(some -> some.requests().failed().stream())
                                 .toList())
                 .ifPresent(findings::add);
-        job.groups().forEach(seen -> about(seen.group().origin(), () -> judgeGroup(seen)));
+        for (GroupRecord seen : job.groups()) {
+            about(seen.group().origin(), job.isBatch() ? () -> judgeWork(seen) : () -> judgeGroup(seen));
+        }
         findings.addAll(ofCheck);
-        judgeAllocations();
+        if (!job.isBatch()) {
+            judgeAllocations();
+        }
         judgeReturnOfPower();
         job.leftovers().forEach(words -> findings.add(FindingType.LEFT_OVER.finding(words)));
     }
@@ -214,6 +219,15 @@ public final class RoundJudge {
                         advice.addAll(
                                 suffered.contains(seen.group()) ? downtime.advice(diagnosis.mayHaveTwin()) : List.of());
                     });
+        }
+        if (advice.isEmpty()
+                && findings.stream().noneMatch(finding -> finding.kind().equals(Finding.CAUSE))) {
+            job.groups().stream()
+                    .filter(seen -> suffered.contains(seen.group()))
+                    .forEach(seen -> add(
+                            seen.group().origin(),
+                            new NomadCauses(round, job, seen)
+                                    .lastResort().stream().toList()));
         }
         if (impact.has(Trait.TAKES_CLIENT_AWAY)) {
             job.groups().forEach(seen -> about(seen.group().origin(), () -> notePinned(seen)));
@@ -421,7 +435,7 @@ public final class RoundJudge {
     /** Words if a group without a service was stopped, and no check has looked at its work. */
     private Optional<String> uncheckedWork() {
         return job.groups().stream()
-                .filter(seen -> round.check().isEmpty() && !job.substitutes().standIns())
+                .filter(seen -> round.check().isEmpty() && !job.substitutes().standIns() && !job.isBatch())
                 .filter(seen ->
                         seen.group().services().isEmpty() && !events(seen).all().isEmpty())
                 .findFirst()
@@ -563,6 +577,12 @@ public final class RoundJudge {
                 .anyMatch(between -> between.looksUp(needed));
     }
 
+    private void judgeWork(GroupRecord seen) {
+        noteSpared(seen);
+        findings.addAll(new WorkJudge(round, seen)
+                .findings(job.unhealthy().isEmpty(), round.check().isPresent() && !Findings.anyFailure(ofCheck)));
+    }
+
     private void judgeGroup(GroupRecord seen) {
         Group group = seen.group();
         Limits limits = limitsOf(List.of(group));
@@ -593,18 +613,27 @@ public final class RoundJudge {
                                         "After SIGKILL, " + one.subject()
                                                 + " did not start again, so Nomad had to replace the whole instance."
                                                 + " Let it start beside what it has left behind, such as a lock or the file with its process id.")));
-        if (seen.wasSpared()) {
-            findings.add(FindingType.NOT_HIT.finding(
-                    "This shows little about " + group + ": none of its instances was hit."));
-        }
+        findings.addAll(new Footing(round, seen).outageWhenOlder());
+        DryRunNotes.scaledCount(group.block())
+                .filter(any -> impact.has(Trait.UPDATES))
+                .ifPresent(
+                        words -> findings.add(FindingType.SCALED_COUNT.finding(words.replaceFirst("^e", "E") + ".")));
+        noteSpared(seen);
         boolean checkPassed = round.check().isPresent() && !Findings.anyFailure(ofCheck);
         findings.addAll(new GroupData(round, seen).findings(checkPassed));
-        if (!job.substitutes().standIns()) {
+        if (!job.substitutes().standIns() && !impact.has(Trait.FREEZES_TASK)) {
             findings.addAll(StopSignal.ignored(round, seen));
         }
         seen.copies()
                 .filter(copies -> !copies.longest().isZero() && seen.before().size() <= group.count())
                 .ifPresent(copies -> noteCopies(group, copies));
+    }
+
+    private void noteSpared(GroupRecord seen) {
+        if (seen.wasSpared()) {
+            findings.add(FindingType.NOT_HIT.finding(
+                    "This shows little about " + seen.group() + ": none of its instances was hit."));
+        }
     }
 
     private void noteCopies(Group group, GroupRecord.Copies copies) {
@@ -672,8 +701,10 @@ public final class RoundJudge {
     }
 
     private Single single(GroupRecord seen) {
-        boolean cameBack =
-                answer(round.trafficOf(seen.group())) && (job.unhealthy().isEmpty() || seen.hasHealthy());
+        boolean cameBack = answer(round.trafficOf(seen.group()))
+                && (job.unhealthy().isEmpty() || seen.hasHealthy())
+                // Nonet itself has ended that hang.
+                && (seen.wasSpared() || ofSightings.stream().noneMatch(FindingType.HANGS::matches));
         Optional<ReleaseJudge> release = releaseOf(seen);
         return new Single(
                 seen.group().name(),

@@ -12,8 +12,12 @@ import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Sighting.BrokenCalls;
 import io.nonet.trial.internal.round.Sighting.CanaryRequests;
 import io.nonet.trial.internal.round.Sighting.Changed;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import io.nonet.trial.internal.round.Sighting.Launches;
 import io.nonet.trial.internal.round.Sighting.Missed;
 import io.nonet.trial.internal.round.Sighting.MissedCalls;
+import io.nonet.trial.internal.round.Sighting.NoArtifact;
 import io.nonet.trial.internal.round.Sighting.Planned;
 import io.nonet.trial.internal.round.Sighting.PromotedByHand;
 import io.nonet.trial.internal.round.Sighting.RenderedSilently;
@@ -78,6 +82,14 @@ record SightingJudge(RoundRecord round, JobRecord job) {
             return List.of(staleValue(seen));
         } else if (sighting instanceof Sealed seen) {
             return List.of(sealed(seen));
+        } else if (sighting instanceof Hung seen) {
+            return new RestartJudge(round, job, job.group(seen.group())).of(seen);
+        } else if (sighting instanceof Crashed seen) {
+            return new RestartJudge(round, job, job.group(seen.group())).of(seen);
+        } else if (sighting instanceof NoArtifact seen) {
+            return new RestartJudge(round, job, job.group(seen.group())).of(seen);
+        } else if (sighting instanceof Launches seen) {
+            return WorkJudge.of(seen);
         } else if (sighting instanceof MissedCalls seen) {
             return List.of(DependencyJudge.notShown(job.group(seen.group()), seen.service(), seen.why()));
         }
@@ -140,12 +152,13 @@ record SightingJudge(RoundRecord round, JobRecord job) {
 
     private List<Finding> retries(Retries seen) {
         if (!seen.killed().isEmpty()) {
-            return List.of(FindingType.TEMPLATE_GAVE_UP.finding(
-                    "Nomad killed %s, since a template had used up its retries, and no replacement starts without %s. Let the clients retry for ever, by client { template { %s_retry { attempts = 0 } } } in their configuration."
-                            .formatted(
-                                    Phrases.some(seen.killed()),
-                                    seen.system(),
-                                    seen.system().toLowerCase(Locale.ROOT))));
+            return List.of(
+                    FindingType.TEMPLATE_GAVE_UP.finding(
+                            "Nomad killed %s, since a template had used up its retries, and no replacement starts without %s."
+                                    .formatted(Phrases.some(seen.killed()), seen.system())),
+                    FindingType.LIMITED_RETRIES.finding(
+                            "The clients let a template ask %s only so often, by default for about 5 min. They retry for ever with client { template { %s_retry { attempts = 0 } } } in their configuration."
+                                    .formatted(seen.system(), seen.system().toLowerCase(Locale.ROOT))));
         }
         return seen.hasRetriesLeft()
                 ? List.of(

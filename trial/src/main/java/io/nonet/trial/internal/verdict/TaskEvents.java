@@ -30,6 +30,8 @@ public final class TaskEvents {
     /** No program gives up waiting so soon. */
     private static final Duration SHORT_LIFE = Duration.ofSeconds(5);
 
+    private static final Duration TO_END_ON_A_SIGNAL = Duration.ofSeconds(2);
+
     /** As many as Nomad gives a task by default. */
     private static final int SHORT_LIVES = 3;
 
@@ -123,6 +125,22 @@ public final class TaskEvents {
                 .toList();
     }
 
+    /** Whether a task ended just after Nomad had sent it a signal that was not meant to end it. */
+    boolean wasEndedBySignal(Happened end) {
+        Instant time = requireNonNullElse(end.event().time(), Instant.EPOCH);
+        return end.isExit()
+                && events.subList(0, events.indexOf(end)).stream()
+                        .anyMatch(one -> one.event().type().equals("Signaling")
+                                && !isKill(one.event())
+                                && one.subject().equals(end.subject())
+                                && Duration.between(
+                                                        requireNonNullElse(
+                                                                one.event().time(), Instant.EPOCH),
+                                                        time)
+                                                .compareTo(TO_END_ON_A_SIGNAL)
+                                        < 0);
+    }
+
     /** The first task that ended by itself, or could not start. */
     public Optional<Happened> firstEnd() {
         return events.stream().filter(this::isEnd).findFirst();
@@ -204,7 +222,7 @@ public final class TaskEvents {
 
     /** Whether the task is one that should end, or was on a client that Nomad has given up. */
     private boolean isDone(Happened one) {
-        boolean endsByItself = !group.lastingTasks().contains(one.task());
+        boolean endsByItself = group.isBatch() || !group.lastingTasks().contains(one.task());
         return (endsByItself
                         && one.event().details().getOrDefault("exit_code", "0").equals("0"))
                 || one.allocation().desiredDescription().contains("node is down");

@@ -1,6 +1,8 @@
 # Looks at the allocations on a Nomad client without asking Nomad. Prints lines whose fields are separated by tabs.
 #
 #   processes                                the id of each allocation that has a live process
+#   freeze ID TASK…                          stops all processes of these tasks, and prints the id of each that it has seen stopped
+#   thaw ID TASK…                            lets them go on
 #   files ID SINCE MOVES TRACE [HOST_PATH…]  "storage NAME" for each storage that an allocation uses;
 #                                            "file PLACE STORAGE SIZE CHECKSUM KEY PATH TASK FOLDER SIGNS TIME" for each file in them
 #                                            that was written since SINCE;
@@ -364,8 +366,28 @@ sub watched {
     print grep { /^file\t.*\t([\d.]+)$/ && $1 >= $since } <$look>;
 }
 
+sub processes_of_tasks {
+    my %wanted = map { $_ => 1 } @ARGV[2 .. $#ARGV];
+    return map { $_->{pid} } grep { $_->{allocation} eq $id && $wanted{$_->{task} // ''} } processes();
+}
+
+# A process may start another until it is stopped itself.
+sub freeze {
+    my $deadline = time + 5;
+    my $is_stopped = sub { content("/proc/$_[0]/stat") =~ /.*\) [Tt] /s };
+    while (time < $deadline) {
+        my @running = grep { !$is_stopped->($_) } processes_of_tasks() or last;
+        kill STOP => @running;
+    }
+    line($_) for grep { $is_stopped->($_) } processes_of_tasks();
+}
+
 if ($mode eq 'processes') {
     line($_->{allocation}) for processes();
+} elsif ($mode eq 'freeze') {
+    freeze();
+} elsif ($mode eq 'thaw') {
+    kill CONT => processes_of_tasks();
 } elsif ($mode eq 'watch') {
     watch();
 } elsif ($mode eq 'watched') {

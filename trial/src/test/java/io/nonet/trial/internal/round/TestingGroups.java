@@ -18,6 +18,11 @@ public final class TestingGroups {
         return of(TestingJob.job("{'Name':'g'," + fields + "}"), 2, nomad);
     }
 
+    /** The group {@code g} in a job of this type. */
+    public static Group ofType(String type, int count, String fields) {
+        return of(TestingJob.job("{'Name':'g'," + fields + "}").with(json -> json.put("Type", type)), count, "1.6.3");
+    }
+
     /** The first group of a job. */
     public static Group of(JobSpec spec, int count, String nomad) {
         JobModel job = JobModel.of(spec);

@@ -97,7 +97,7 @@ class SharesTest {
 
     private static List<JobSpec> job(int count, String driver, int megabytes) {
         return List.of(TestingJob.job(
-                "{'Name':'g','Count':%d,'Tasks':[{'Name':'a','Driver':'%s','Resources':{'MemoryMB':%d}}]}"
+                "{'Name':'g','Count':%d,'Services':[{'Name':'web'}],'Tasks':[{'Name':'a','Driver':'%s','Resources':{'MemoryMB':%d}}]}"
                         .formatted(count, driver, megabytes)));
     }
 

@@ -30,7 +30,7 @@ class CausesTest {
             Terminated=Exit Code: 1                       | bind: Address already in use  | port-taken
             Terminated=OOM Killed                                                       | | out-of-memory
             Driver Failure=port is already allocated                                    | | port-taken
-            Signaling=Template re-rendered;Terminated=Signal: 1                         | | task-ended
+            Signaling=Template re-rendered;Terminated=Signal: 1                         | | ended-by-signal
             Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
             Killing=Vault: failed to derive vault token: Vault is sealed                | | vault-login
             Killing=Vault: server failed to derive vault token: no such policy          | | vault-login

@@ -22,8 +22,12 @@ import io.nonet.trial.internal.round.Sighting.BrokenCalls;
 import io.nonet.trial.internal.round.Sighting.CanaryRequests;
 import io.nonet.trial.internal.round.Sighting.Changed;
 import io.nonet.trial.internal.round.Sighting.Conduct;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import io.nonet.trial.internal.round.Sighting.Launches;
 import io.nonet.trial.internal.round.Sighting.Missed;
 import io.nonet.trial.internal.round.Sighting.MissedCalls;
+import io.nonet.trial.internal.round.Sighting.NoArtifact;
 import io.nonet.trial.internal.round.Sighting.Planned;
 import io.nonet.trial.internal.round.Sighting.PromotedByHand;
 import io.nonet.trial.internal.round.Sighting.RenderedSilently;
@@ -53,7 +57,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SightingJudgeTest {
     private static final String WEB = "'Services':[{'Name':'web','PortLabel':'http'}]";
     private static final String PORT = "'Networks':[{'ReservedPorts':[{'Label':'http','Value':80}]}]";
-    private static final Group GROUP = TestingGroups.group(WEB);
+    private static final Group GROUP = TestingGroups.group(WEB + ",'Tasks':[{'Name':'t'}]");
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Optional<String> NONE = Optional.empty();
 
@@ -75,7 +79,15 @@ class SightingJudgeTest {
                 arguments(replaced(WEB.replace("web", "old"), NONE), "failure removed-service"),
                 arguments(replaced(WEB.replace("web", "old") + "," + PORT, Optional.of("web")), ""),
                 arguments(new Shortened("words"), "note short-timers"),
-                arguments(new Retries("Vault", List.of("task"), false), "failure template-gave-up"),
+                arguments(
+                        new Retries("Vault", List.of("task"), false),
+                        "failure template-gave-up, cause limited-retries"),
+                arguments(
+                        new Hung("g", "task t", SECOND, false, false, Optional.empty()),
+                        "failure hangs, cause unwatched-task"),
+                arguments(new Crashed("g", "t", 3, true, false), "note restarts"),
+                arguments(new NoArtifact("g", "t", 0, 1), "note no-artifact"),
+                arguments(new Launches(2, 1, true), "note missed-launch"),
                 arguments(new Retries("Vault", List.of(), true), "note not-shown"),
                 arguments(new Retries("Vault", List.of(), false), ""),
                 arguments(new WithoutConsul(0, SECOND.toNanos()), ""),

@@ -1,7 +1,11 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -14,15 +18,18 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.Writes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +40,7 @@ final class TestingRound {
     private final Impact impact;
     private final List<GroupRecord> groups = new ArrayList<>();
     private final List<Traffic> traffic = new ArrayList<>();
+    private final List<Sighting> sightings = new ArrayList<>();
     private Limits limits = Limits.DEFAULT;
 
     TestingRound(Impact impact) {
@@ -69,6 +77,52 @@ final class TestingRound {
         return this;
     }
 
+    /** A group whose allocations had no events before the round. */
+    TestingRound group(Group group, Allocation... seen) {
+        List<Allocation> before = Stream.of(seen)
+                .limit(group.count())
+                .map(one -> TestingJob.allocation(one.id(), one.taskGroup(), one.nodeName(), "running", Map.of()))
+                .toList();
+        return group(group, before, List.of(seen), Optional.empty(), NO_FILES);
+    }
+
+    /**
+     * An allocation of the group {@code g}.
+     *
+     * @param events one each second, separated by commas; each is a task, a type, and for an exit its code, such as {@code app Terminated=1}
+     */
+    static Allocation run(String id, String status, String events) {
+        Map<String, List<Event>> byTask = new HashMap<>();
+        String[] each = events.split(", ", -1);
+        for (int i = 0; i < each.length; i++) {
+            String[] parts = each[i].split(" ", 2);
+            String[] type = parts[1].split("=", -1);
+            byTask.computeIfAbsent(parts[0], any -> new ArrayList<>())
+                    .add(new Event(
+                            type[0],
+                            Instant.ofEpochSecond(i),
+                            "",
+                            type.length == 1 ? Map.of() : Map.of("exit_code", type[1])));
+        }
+        Map<String, TaskState> tasks = new HashMap<>();
+        byTask.forEach((task, own) -> tasks.put(task, new TaskState("running", false, 0, null, null, own)));
+        return TestingJob.allocation(id.repeat(8), "g", "client", status, tasks);
+    }
+
+    TestingRound saw(Sighting sighting) {
+        sightings.add(sighting);
+        return this;
+    }
+
+    /** The ids of its findings, and then the stanzas of its advice. */
+    String told() {
+        JobTried result = verdict();
+        return Stream.concat(
+                        result.findings().stream().map(Finding::id),
+                        result.advice().stream().map(advice -> "+" + advice.stanza()))
+                .collect(Collectors.joining(", "));
+    }
+
     TestingRound requests(Requests requests) {
         return traffic(requests, Optional.empty(), Optional.empty());
     }
@@ -97,7 +151,7 @@ final class TestingRound {
                 Substitutes.NONE,
                 List.of(),
                 List.of(),
-                List.of(),
+                sightings,
                 Optional.empty(),
                 Duration.ZERO,
                 List.of(),

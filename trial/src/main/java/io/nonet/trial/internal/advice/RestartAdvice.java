@@ -1,0 +1,108 @@
+package io.nonet.trial.internal.advice;
+
+import io.nonet.jobs.internal.model.CheckBlock;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What to change so that Nomad keeps trying to run a task. */
+public final class RestartAdvice {
+    static final String WITHOUT_LIMIT = """
+            reschedule {
+              attempts       = 0
+              delay          = "5s"
+              delay_function = "constant"
+              unlimited      = true
+            }""";
+
+    /** What a program gets to start. The advice says that a slower one needs more. */
+    private static final Duration TO_START = Duration.ofSeconds(15);
+
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(30);
+    private static final int USUAL_LIMIT = 3;
+
+    private RestartAdvice() {}
+
+    /** Empty if Nomad never gives this task up. */
+    public static Optional<Advice> keepTrying(Group group, String task) {
+        return group.task(task).filter(group::isGivenUpFor).map(block -> {
+            if (!group.isSystem()) {
+                return inGroup(
+                        group,
+                        "reschedule",
+                        "Let Nomad reschedule without a limit. Else it gives up on an instance that keeps failing.",
+                        WITHOUT_LIMIT);
+            }
+            // Nomad refuses an interval that is too short for the attempts, and that mode without any.
+            Duration interval = Collections.max(List.of(
+                    SHORT_INTERVAL,
+                    block.restart()
+                            .longestDelay()
+                            .plusSeconds(1)
+                            .multipliedBy(Math.max(1, block.restart().attempts()))));
+            return inGroup(
+                    group,
+                    "restart",
+                    "Let Nomad restart the task for ever, with a pause when its attempts are used up. Nothing replaces a failed instance of a system job.",
+                    ServiceAdvice.block(
+                            "task \"" + task + "\"",
+                            ServiceAdvice.block(
+                                    "restart",
+                                    (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
+                                            + "mode     = \"delay\"\ninterval = \"" + interval.toSeconds() + "s\"")));
+        });
+    }
+
+    /** For the first service of the group, and of each task, that has a check which a hung task fails. */
+    public static List<Advice> checkRestart(Group group) {
+        Map<Optional<String>, Advice> byOwner = new LinkedHashMap<>();
+        for (ServiceBlock service : group.services()) {
+            service.checks().stream()
+                    .filter(check -> !check.type().equals("tcp")
+                            && check.timeToRestart().isEmpty()
+                            && !check.interval().isZero())
+                    .findFirst()
+                    .ifPresent(check -> byOwner.putIfAbsent(service.task(), checkRestart(group, service, check)));
+        }
+        return List.copyOf(byOwner.values());
+    }
+
+    /** A service in the group has no grace after a crash, so its limit must outlast a restart. */
+    private static Advice checkRestart(Group group, ServiceBlock service, CheckBlock check) {
+        Duration restart = group.block().tasks().stream()
+                .filter(TaskBlock::isMain)
+                .map(task -> task.restart().longestDelay())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .plus(TO_START);
+        long limit = service.task().isPresent()
+                ? USUAL_LIMIT
+                : Math.max(USUAL_LIMIT, restart.dividedBy(check.interval()) + 2);
+        return ServiceAdvice.inService(
+                group,
+                service,
+                "check_restart",
+                "Let Nomad restart a task whose check keeps failing. If its start takes more than "
+                        + TO_START.toSeconds() + " s, raise the grace"
+                        + (service.task().isPresent() ? "." : " and the limit."),
+                ServiceAdvice.block(
+                        "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
+    }
+
+    private static Advice inGroup(Group group, String stanza, String why, String lines) {
+        return new Advice(
+                stanza,
+                why,
+                ServiceAdvice.block("group \"" + group.name() + "\"", lines),
+                Findings.location(group.origin()));
+    }
+}

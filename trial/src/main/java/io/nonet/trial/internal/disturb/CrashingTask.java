@@ -1,0 +1,123 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.RestartBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Kills a task each time that it has started, until its attempts are used up. If that would take long, it kills it once. */
+final class CrashingTask implements Disturber {
+    private static final Duration LONGEST_LOOP = Duration.ofSeconds(75);
+
+    /** Beyond any delay of the file. */
+    private static final Duration TO_REPLACE = Duration.ofSeconds(5);
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.OUTAGE, Trait.USES_UP_ATTEMPTS);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(groups, group -> victim(group).isPresent(), "no group has a task of its own");
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return victim(group)
+                .filter(group::isGivenUpFor)
+                .map(task -> Occasion.toRun(
+                        "Nomad gives " + group + " up for good if task " + task.name() + " fails often enough"));
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        stage.victims
+                .next(this, group -> victim(group).isPresent())
+                .ifPresent(group -> crash(stage, group, victim(group).orElseThrow()));
+    }
+
+    /** One with which Nomad would give the group up, and else a main task. Empty for a gateway, whose only task Nomad adds. */
+    private static Optional<TaskBlock> victim(Group group) {
+        return group.block().tasks().stream()
+                .filter(TaskBlock::lasts)
+                .min(Comparator.comparing((TaskBlock task) -> !group.isGivenUpFor(task))
+                        .thenComparing(task -> !task.isMain()));
+    }
+
+    private static void crash(Stage stage, Group group, TaskBlock block) {
+        TrialJob job = stage.jobs.of(group);
+        RestartBlock restart = block.restart();
+        boolean isReplaced = !group.replacements().equals(Optional.of(0));
+        Duration pause = restart.fails() ? (isReplaced ? group.rescheduleDelay() : Duration.ZERO) : restart.interval();
+        Duration loop = restart.longestDelay().plusSeconds(1).multipliedBy(restart.attempts());
+        int most = loop.plus(pause).compareTo(LONGEST_LOOP) > 0 ? 1 : restart.attempts() + 1;
+
+        Allocation instance = stage.victims.pickInstance(group);
+        Task first = Task.named(job.running.nomad(), instance, block.name());
+        int crashes = 0;
+        boolean isUsedUp = false;
+        while (crashes < most && !isUsedUp) {
+            stage.waits.forCluster(
+                    "the task runs",
+                    restart.longestDelay().plus(Waits.RECOVERY),
+                    Waits.that(() -> first.reload().state().state().equals("running")));
+            isUsedUp = kill(stage, first.reload());
+            crashes++;
+        }
+        stage.notes.tookEffect(first.description() + " got SIGKILL " + Phrases.count(crashes, "time"));
+        boolean isGone = isUsedUp
+                && restart.fails()
+                && !isReplaced
+                && stage.waits
+                        .until(
+                                "Nomad replaces the instance",
+                                TO_REPLACE,
+                                Waits.that(() -> job.running.allocations().stream()
+                                                .filter(group::has)
+                                                .filter(one ->
+                                                        !one.id().equals(instance.id()) && TrialJob.isPlaced(one))
+                                                .count()
+                                        >= group.count()))
+                        .isPresent();
+        if (isGone) {
+            stage.notes.givesUp();
+        }
+        stage.notes.saw(job, new Crashed(group.name(), block.name(), crashes, isUsedUp, isGone));
+    }
+
+    /** Returns whether that has used up its attempts. */
+    private static boolean kill(Stage stage, Task task) {
+        Supplier<Optional<Event>> decision = () -> task.newEvents().stream()
+                .filter(event -> event.type().endsWith("Restarting"))
+                .findFirst();
+        stage.story.step("kill " + task.description(), task::kill);
+        stage.waits.forCluster("Nomad has decided on a restart", Polling.SOON, Waits.that(() -> decision.get()
+                .isPresent()));
+        return decision.get()
+                .filter(event -> event.type().equals("Not Restarting")
+                        || event.details().getOrDefault("restart_reason", "").contains("Exceeded"))
+                .isPresent();
+    }
+}

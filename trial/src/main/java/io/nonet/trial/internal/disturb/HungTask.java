@@ -1,0 +1,173 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.observe.Processes;
+import io.nonet.trial.internal.observe.Task;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Members;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Freezes the tasks behind the services of one instance. Their processes and ports stay, so only a check can tell. */
+final class HungTask implements Disturber {
+    /** For a grace to end, and for a {@code check_restart} to act. What takes longer is computed. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(45);
+
+    /** For Nomad's look at the checks, and for the news of a restart. */
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+
+    private static final Duration TO_SEE_NO_RESTART = Duration.ofSeconds(4);
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.CRASH, Trait.FREEZES_TASK);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(groups, HungTask::hasService, "no group has a service");
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        if (group.checks().isEmpty() || !hasService(group)) {
+            return Optional.empty();
+        }
+        if (group.services().stream().anyMatch(HungTask::isWatched)) {
+            return Optional.of(Occasion.toRun(group + " relies on a check_restart"));
+        }
+        boolean isAlone = !group.isSystem()
+                && group.count() == 1
+                && new Members(all).beside(group).isEmpty();
+        return Optional.of(new Occasion(
+                group + " has no check_restart, so nothing restarts " + (isAlone ? "its only instance" : "an instance")
+                        + " if that hangs",
+                isAlone));
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        stage.victims.next(this, HungTask::hasService).ifPresent(group -> hang(stage, group));
+    }
+
+    private static boolean hasService(Group group) {
+        return !serving(group).isEmpty();
+    }
+
+    /** From the hang until Nomad tells the task to stop, at the latest. The kernel passes a check of the port for it. */
+    private static Optional<Duration> timeToRestart(Group group) {
+        return group.checks().stream()
+                .filter(check -> !check.type().equals("tcp"))
+                .flatMap(check -> check.timeToRestart().map(check.timeToCritical()::plus).stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    private static void hang(Stage stage, Group group) {
+        TrialJob job = stage.jobs.of(group);
+        Allocation instance = stage.victims.pickInstance(group);
+        List<Task> tasks = Task.of(job.running.nomad(), instance.id()).stream()
+                .filter(task -> serving(group).contains(task.name()))
+                .toList();
+        List<String> names = tasks.stream().map(Task::name).sorted().toList();
+        Duration grace = graceLeft(group, tasks, stage.cluster.timeline().instant());
+        Optional<Duration> computed = timeToRestart(group)
+                .filter(time -> grace.compareTo(LONGEST_WAIT) > 0 || time.compareTo(LONGEST_WAIT) > 0);
+        Optional<Duration> awaited = timeToRestart(group).filter(any -> computed.isEmpty());
+        awaited.ifPresent(any -> stage.waits.hold("the grace of the check_restart is over", grace));
+
+        long since = stage.cluster.timeline().nanos();
+        Supplier<Optional<Task>> stillHanging = () -> tasks.stream()
+                .filter(task -> task.newEvents().stream()
+                        .noneMatch(event -> event.type().equals("Terminated")))
+                .findFirst();
+        try {
+            long frozen = stage.story.step(
+                    "freeze " + tasks.get(0).description(), () -> Processes.freeze(stage.cluster, instance, names));
+            if (frozen == 0) {
+                stage.notes.notShown(
+                        job, "Nonet found no process of " + tasks.get(0).description());
+                return;
+            }
+            stage.notes.tookEffect("all processes of " + tasks.get(0).description() + " got SIGSTOP and were frozen");
+            Duration toNotice = group.checks().stream()
+                    .map(check -> check.timeToCritical().plus(check.cycle()))
+                    .reduce(stage.limits.oneLostRequest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+            boolean wasNoticed = stage.waits
+                    .until("a check notices the hang", toNotice, Waits.that(() -> job.running.healthy().stream()
+                            .noneMatch(one -> one.id().equals(instance.id()))))
+                    .isEmpty();
+            Duration toStop = names.stream()
+                    .map(group::killTimeout)
+                    .reduce(group.shutdownDelay().plus(MARGIN), Duration::plus);
+            stage.waits.until(
+                    "Nomad restarts the task",
+                    awaited.filter(any -> wasNoticed)
+                            .map(toStop::plus)
+                            .orElse(TO_SEE_NO_RESTART)
+                            .plus(stage.limits.hold()),
+                    Waits.that(() -> stillHanging.get().isEmpty()));
+            Optional<Task> hanging = stillHanging.get();
+            boolean wasRestarted = hanging.isEmpty();
+            stage.notes.saw(
+                    job,
+                    new Hung(
+                            group.name(),
+                            hanging.orElse(tasks.get(0)).description(),
+                            stage.cluster.timeline().since(since),
+                            wasNoticed,
+                            wasRestarted,
+                            computed.filter(any -> wasNoticed && !wasRestarted)));
+        } finally {
+            stage.story.step("let what is still frozen go on", () -> Processes.thaw(stage.cluster, instance, names));
+        }
+    }
+
+    /** The names of the tasks behind its services: those with a {@code check_restart}, if any has one. A service of the group has all main tasks. */
+    private static List<String> serving(Group group) {
+        List<ServiceBlock> watched =
+                group.services().stream().filter(HungTask::isWatched).toList();
+        List<ServiceBlock> services = watched.isEmpty() ? group.services() : watched;
+        return group.block().tasks().stream()
+                .filter(task -> services.stream()
+                        .anyMatch(service ->
+                                service.task().map(task.name()::equals).orElse(task.isMain())))
+                .map(TaskBlock::name)
+                .toList();
+    }
+
+    private static boolean isWatched(ServiceBlock service) {
+        return service.checks().stream().anyMatch(check -> check.timeToRestart().isPresent());
+    }
+
+    private static Duration graceLeft(Group group, List<Task> tasks, Instant now) {
+        Instant started = tasks.stream()
+                .flatMap(task -> Stream.ofNullable(task.state().startedAt()))
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        Duration age = Duration.between(started, now);
+        return group.checks().stream()
+                .flatMap(check -> check.restartGrace().stream())
+                .map(grace -> grace.minus(age))
+                .reduce(Duration.ZERO, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+}

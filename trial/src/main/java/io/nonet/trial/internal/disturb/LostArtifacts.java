@@ -1,0 +1,151 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.jobs.TrialJob;
+import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.NoArtifact;
+import io.nonet.trial.internal.round.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Has Nomad replace an instance while the clients refuse their own connections to the servers of its artifacts. */
+final class LostArtifacts implements Disturber {
+    /** Takes pairs of host and port. A name keeps the address that it has now, since the next answer may have another. */
+    private static final String BLOCK = """
+            set -e
+            nft 'add table inet nonet_artifacts; add chain inet nonet_artifacts out { type filter hook output priority -150; }'
+            while [ $# -gt 0 ]; do
+                address=$(getent ahostsv4 "$1" | awk '{ print $1; exit }')
+                if [ -n "$address" ]; then
+                    [ "$address" = "$1" ] || echo "$address $1 # nonet-artifacts" >>/etc/hosts
+                    nft add rule inet nonet_artifacts out ip daddr "$address" tcp dport "$2" reject with tcp reset
+                fi
+                shift 2
+            done
+            """;
+
+    /** In a container, that file cannot be replaced by another. */
+    private static final String UNBLOCK = """
+            set -e
+            nft 'add table inet nonet_artifacts; delete table inet nonet_artifacts'
+            rest=$(grep -v '# nonet-artifacts$' /etc/hosts)
+            echo "$rest" >/etc/hosts
+            """;
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.OUTAGE, Trait.DRAINS);
+    }
+
+    @Override
+    public Optional<String> whyPointless(Topology topology, List<Group> groups) {
+        return Disturber.unlessAny(
+                groups, LostArtifacts::downloads, "no task has an artifact whose server the file names");
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Optional.of(Occasion.toRun(group + " downloads an artifact at each start"))
+                .filter(any -> downloads(group));
+    }
+
+    @Override
+    public boolean hasControl() {
+        return false;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        stage.victims
+                .next(this, LostArtifacts::downloads)
+                .filter(LostArtifacts::downloads)
+                .ifPresent(group -> replaceWithout(stage, group));
+    }
+
+    private static boolean downloads(Group group) {
+        return !servers(group).isEmpty();
+    }
+
+    private static List<ArtifactServer> servers(Group group) {
+        return group.block().tasks().stream()
+                .filter(task -> !task.hook().equals("poststop"))
+                .flatMap(task -> task.artifacts().stream())
+                .flatMap(artifact -> ArtifactServer.of(artifact.source().get()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static void replaceWithout(Stage stage, Group group) {
+        TrialJob job = stage.jobs.of(group);
+        Allocation instance = stage.victims.pickInstance(group);
+        List<Machine> clients = stage.cluster.topology().nomadClients().stream()
+                .map(stage.cluster::machine)
+                .toList();
+        List<String> block = new ArrayList<>(List.of("sh", "-c", BLOCK, "sh"));
+        for (ArtifactServer server : servers(group)) {
+            (server.host().isEmpty() ? clients.stream().map(Machine::address) : Stream.of(server.host()))
+                    .forEach(host -> block.addAll(List.of(host, Integer.toString(server.port()))));
+        }
+        long known = job.running.allocations().stream()
+                .mapToLong(Allocation::createIndex)
+                .max()
+                .orElse(0);
+        Supplier<Optional<String>> failedTask = () -> job.running.allocations().stream()
+                .filter(one -> group.has(one) && one.createIndex() > known)
+                .flatMap(one -> one.taskStates().entrySet().stream())
+                .filter(task -> task.getValue().events().stream()
+                        .anyMatch(event -> event.type().equals("Failed Artifact Download")))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        try {
+            stage.story.step(
+                    "take the servers of the artifacts away",
+                    () -> Parallel.forEach(
+                            clients,
+                            client -> client.run(Polling.SOON, "cannot block the servers of artifacts", block)));
+            long since = stage.cluster.timeline().nanos();
+            stage.story.step(
+                    "have Nomad replace " + Phrases.name(instance),
+                    () -> job.running.nomad().allocations().stop(instance.id()));
+            stage.waits.until(
+                    "a download fails",
+                    group.shutdownDelay().plus(Group.MAX_KILL_TIMEOUT).plus(Polling.SOON),
+                    Waits.that(() -> failedTask.get().isPresent()));
+            Optional<String> task = failedTask.get();
+            if (task.isEmpty()) {
+                stage.notes.notShown(job, "no download of " + group + " failed, as when it goes through a proxy");
+                return;
+            }
+            stage.notes.tookEffect("the replacement of " + Phrases.name(instance) + " could not download its artifact");
+            stage.faults.hold();
+            stage.notes.saw(
+                    job,
+                    new NoArtifact(
+                            group.name(),
+                            task.get(),
+                            since,
+                            stage.cluster.timeline().nanos()));
+        } finally {
+            stage.story.step(
+                    "bring the servers of the artifacts back",
+                    () -> Parallel.forEach(
+                            clients,
+                            client -> client.run(
+                                    Polling.SOON,
+                                    "cannot unblock the servers of artifacts",
+                                    List.of("sh", "-c", UNBLOCK))));
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.trial.internal.round.Group;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Why a job file calls for a disturbance.
+ *
+ * @param reason in words that follow "since"
+ * @param isDefault whether a trial runs it unasked. It does not if that takes minutes, or shows only what the reason says
+ */
+public record Occasion(String reason, boolean isDefault) {
+    static Occasion toRun(String reason) {
+        return new Occasion(reason, true);
+    }
+
+    static Occasion toOffer(String reason) {
+        return new Occasion(reason, false);
+    }
+
+    /** For a group with a template of this kind. */
+    static Optional<String> ofTemplate(Group group, Predicate<TemplateBlock> which, String does) {
+        return group.block().templates().stream()
+                .filter(template -> !template.isOnce() && which.test(template))
+                .findFirst()
+                .map(template -> "the template " + template.destination() + " of " + group + " " + does);
+    }
+
+    /** For a group that gets something only at its first start, or from Vault. */
+    static Optional<String> ofStart(Group group) {
+        return group.block().tasks().stream()
+                .flatMap(task -> Stream.of(
+                                task.preparesOnce() ? " runs only once, as a " + task.hook() + " task" : "",
+                                task.downloadsSecrets() ? " has an artifact in its folder secrets" : "",
+                                task.usesVault() ? " has a token of Vault" : "")
+                        .filter(words -> !words.isEmpty())
+                        .map(words -> "task " + task.name() + " of " + group + words))
+                .filter(any -> !group.isBatch())
+                .findFirst();
+    }
+}

@@ -1,0 +1,70 @@
+package io.nonet.trial.internal.disturb;
+
+import io.nonet.chaos.ProcessFault;
+import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Restarts a client's Nomad agent, as each upgrade does. It takes over the running tasks, and renders their templates again. */
+final class RestartedAgent implements Disturber {
+    /** Functions whose value is another each time. */
+    private static final Pattern CHANGING = Pattern.compile(
+            "\\{\\{[^}]*\\b(timestamp|pkiCert|(sprig_)?(now|uuidv4|rand\\w+|gen[A-Z]\\w+|bcrypt|htpasswd))\\b");
+
+    private static final Duration TO_RENDER = Duration.ofSeconds(3);
+
+    /** Nomad's usual splay, and more. */
+    private static final Duration LONGEST_SPLAY = Duration.ofSeconds(15);
+
+    @Override
+    public Impact impact() {
+        return Impact.of(Kind.INDIRECT);
+    }
+
+    @Override
+    public Optional<String> lackIn(Topology topology) {
+        return NodeNeeds.quorumWithoutAClient(topology);
+    }
+
+    @Override
+    public Optional<Occasion> occasion(Group group, List<Group> all) {
+        return Occasion.ofTemplate(
+                        group,
+                        template -> template.tellsItsTask()
+                                && CHANGING.matcher(template.content().get().text())
+                                        .find(),
+                        "has another text each time")
+                .or(() -> Occasion.ofStart(group))
+                .map(Occasion::toRun);
+    }
+
+    @Override
+    public boolean suitsBatchJobs() {
+        return true;
+    }
+
+    @Override
+    public void run(Stage stage) {
+        NodeSpec client = stage.victims.pickClient(any -> true);
+        Duration splay = stage.jobs.groups().stream()
+                .flatMap(group -> group.block().templates().stream())
+                .filter(TemplateBlock::tellsItsTask)
+                .map(TemplateBlock::longestDelay)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        Duration toTell = Collections.min(List.of(splay, LONGEST_SPLAY)).plus(TO_RENDER);
+        stage.faults.withFault(
+                new ProcessFault(client.name(), Service.NOMAD, ProcessFault.Action.RESTART),
+                () -> stage.waits.hold("the agent has had time to render the templates again", toTell));
+    }
+}

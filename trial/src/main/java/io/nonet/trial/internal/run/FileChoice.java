@@ -1,0 +1,62 @@
+package io.nonet.trial.internal.run;
+
+import io.nonet.scenarios.trial.Disturbance;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.disturb.Occasion;
+import io.nonet.trial.internal.round.Group;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The disturbances that job files call for, besides those that every job must expect. */
+public final class FileChoice {
+    private final Map<Disturbance, Occasion> occasions = new EnumMap<>(Disturbance.class);
+
+    public FileChoice(List<Group> groups, Topology topology) {
+        for (Disturbance one : Disturbance.values()) {
+            Disturber disturber = Disturber.of(one);
+            groups.stream()
+                    .flatMap(group -> disturber.occasion(group, groups).stream())
+                    .max(Comparator.comparing(Occasion::isDefault))
+                    .filter(any ->
+                            TrialPlan.whyPointless(disturber, topology, groups).isEmpty())
+                    .map(found -> disturber.lackIn(topology).isPresent() ? new Occasion(found.reason(), false) : found)
+                    .ifPresent(found -> occasions.put(one, found));
+        }
+    }
+
+    /** Those that a trial runs unasked, each with its reason. */
+    Map<Disturbance, String> defaults() {
+        Map<Disturbance, String> reasons = new EnumMap<>(Disturbance.class);
+        occasions.forEach((one, occasion) -> {
+            if (occasion.isDefault()) {
+                reasons.put(one, occasion.reason());
+            }
+        });
+        return reasons;
+    }
+
+    /** For "Not checked": each that is not among these, with the option that tries it. */
+    List<String> leftOutBy(Collection<Disturbance> chosen) {
+        return occasions.entrySet().stream()
+                .filter(one -> !chosen.contains(one.getKey()))
+                .map(one -> "%s, although %s (nonet try --against %1$s)"
+                        .formatted(one.getKey().label(), one.getValue().reason()))
+                .toList();
+    }
+
+    /** What a trial would run by default and what it would leave out, in notes of a dry run. */
+    public List<String> notes() {
+        Map<Disturbance, String> added = defaults();
+        return Stream.concat(
+                        added.entrySet().stream()
+                                .map(one -> "by default it also gets "
+                                        + one.getKey().label() + ", since " + one.getValue()),
+                        leftOutBy(added.keySet()).stream().map("by default it does not get "::concat))
+                .toList();
+    }
+}
