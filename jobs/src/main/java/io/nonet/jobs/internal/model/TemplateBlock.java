@@ -52,6 +52,14 @@ public record TemplateBlock(
                 .toList();
     }
 
+    public boolean readsConsul() {
+        return calls.stream().anyMatch(call -> call.source().isConsul());
+    }
+
+    public boolean readsVault() {
+        return !callsOf(TemplateCall.Source.VAULT).isEmpty();
+    }
+
     /** The services that it looks up by a fixed name. */
     public List<Lookup> lookups() {
         return callsOf(TemplateCall.Source.CONSUL_SERVICE, TemplateCall.Source.NOMAD_SERVICE).stream()

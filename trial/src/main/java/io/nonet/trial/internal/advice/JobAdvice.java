@@ -298,11 +298,7 @@ public final class JobAdvice {
 
     private static Advice advice(Rule rule, Group group, Symptoms symptoms) {
         String lines = rule.lines().replace("TASK", symptoms.killed().orElse(""));
-        return new Advice(
-                rule.stanza(),
-                rule.why(),
-                "group \"" + group.name() + "\" {\n" + lines.indent(2) + "}",
-                Findings.location(group.origin()));
+        return ServiceAdvice.inGroup(group, rule.stanza(), rule.why(), lines);
     }
 
     /** Whether a group's block shows that it keeps data, or that only one of it may run. */

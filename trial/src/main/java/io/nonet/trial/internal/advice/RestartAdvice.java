@@ -4,7 +4,6 @@ import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
-import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,7 +35,7 @@ public final class RestartAdvice {
     public static Optional<Advice> keepTrying(Group group, String task) {
         return group.task(task).filter(group::isGivenUpFor).map(block -> {
             if (!group.isSystem()) {
-                return inGroup(
+                return ServiceAdvice.inGroup(
                         group,
                         "reschedule",
                         "Let Nomad reschedule without a limit. Else it gives up on an instance that keeps failing.",
@@ -49,7 +48,7 @@ public final class RestartAdvice {
                             .longestDelay()
                             .plusSeconds(1)
                             .multipliedBy(Math.max(1, block.restart().attempts()))));
-            return inGroup(
+            return ServiceAdvice.inGroup(
                     group,
                     "restart",
                     "Let Nomad restart the task for ever, with a pause when its attempts are used up. Nothing replaces a failed instance of a system job.",
@@ -96,13 +95,5 @@ public final class RestartAdvice {
                         + (service.task().isPresent() ? "." : " and the limit."),
                 ServiceAdvice.block(
                         "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
-    }
-
-    private static Advice inGroup(Group group, String stanza, String why, String lines) {
-        return new Advice(
-                stanza,
-                why,
-                ServiceAdvice.block("group \"" + group.name() + "\"", lines),
-                Findings.location(group.origin()));
     }
 }

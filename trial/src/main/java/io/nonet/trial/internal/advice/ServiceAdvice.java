@@ -81,6 +81,11 @@ final class ServiceAdvice {
                 Findings.location(service.origin()));
     }
 
+    static Advice inGroup(Group group, String stanza, String why, String lines) {
+        return new Advice(
+                stanza, why, block("group \"" + group.name() + "\"", lines), Findings.location(group.origin()));
+    }
+
     static String block(String head, String lines) {
         return head + " {\n" + lines.indent(2).replaceAll("(?m)^ +$", "") + "}";
     }

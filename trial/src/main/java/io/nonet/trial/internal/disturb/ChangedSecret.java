@@ -3,7 +3,7 @@ package io.nonet.trial.internal.disturb;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.Json;
 import io.nonet.client.vault.VaultClient;
-import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.jobs.internal.vault.Engines.Secret;
@@ -41,10 +41,7 @@ final class ChangedSecret implements Disturber {
 
     @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
-        return Occasion.ofTemplate(
-                        group,
-                        template -> !template.callsOf(TemplateCall.Source.VAULT).isEmpty(),
-                        "reads a secret")
+        return Occasion.ofTemplate(group, TemplateBlock::readsVault, "reads a secret")
                 .map(Occasion::toRun);
     }
 
@@ -82,7 +79,6 @@ final class ChangedSecret implements Disturber {
     }
 
     private static boolean readsSecrets(Group group) {
-        return group.block().templates().stream().anyMatch(template -> !template.callsOf(TemplateCall.Source.VAULT)
-                .isEmpty());
+        return group.block().templates().stream().anyMatch(TemplateBlock::readsVault);
     }
 }

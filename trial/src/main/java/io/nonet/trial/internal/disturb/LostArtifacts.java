@@ -68,10 +68,7 @@ final class LostArtifacts implements Disturber {
 
     @Override
     public void run(Stage stage) {
-        stage.victims
-                .next(this, LostArtifacts::downloads)
-                .filter(LostArtifacts::downloads)
-                .ifPresent(group -> replaceWithout(stage, group));
+        stage.victims.next(this, LostArtifacts::downloads).ifPresent(group -> replaceWithout(stage, group));
     }
 
     private static boolean downloads(Group group) {

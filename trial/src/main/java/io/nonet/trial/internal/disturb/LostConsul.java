@@ -42,7 +42,7 @@ final class LostConsul implements Disturber {
 
     @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
-        return Occasion.ofTemplate(group, LostConsul::readsConsul, "ends its task if Consul is away for minutes")
+        return Occasion.ofTemplate(group, TemplateBlock::readsConsul, "ends its task if Consul is away for minutes")
                 .map(Occasion::toOffer);
     }
 
@@ -54,7 +54,7 @@ final class LostConsul implements Disturber {
     @Override
     public void run(Stage stage) {
         List<LiveTemplate> templates = LiveTemplate.in(stage, stage.victims.aimAt(any -> true)).stream()
-                .filter(one -> readsConsul(one.block()))
+                .filter(one -> one.block().readsConsul())
                 .toList();
         Topology topology = stage.cluster.topology();
         topology.nodes().forEach(stage.victims::disturbs);
@@ -75,9 +75,5 @@ final class LostConsul implements Disturber {
                         job,
                         "your check failed while Consul was down, and Nonet cannot tell whether the check itself needs Consul ("
                                 + error + ")")));
-    }
-
-    private static boolean readsConsul(TemplateBlock template) {
-        return template.calls().stream().anyMatch(call -> call.source().isConsul());
     }
 }

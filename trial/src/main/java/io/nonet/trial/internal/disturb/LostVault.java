@@ -2,7 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
-import io.nonet.jobs.internal.template.TemplateCall;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.vault.Engines;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
@@ -40,10 +40,7 @@ final class LostVault implements Disturber {
 
     @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
-        return Occasion.ofTemplate(
-                        group,
-                        template -> !template.callsOf(TemplateCall.Source.VAULT).isEmpty(),
-                        "ends its task if Vault is away for minutes")
+        return Occasion.ofTemplate(group, TemplateBlock::readsVault, "ends its task if Vault is away for minutes")
                 .map(Occasion::toOffer);
     }
 

@@ -46,10 +46,8 @@ public final class LaunchWatch implements AutoCloseable {
     /** Empty for other jobs. */
     public Optional<Launches> of(TrialJob job) {
         return job.model.periodic().map(periodic -> {
-            // The last that was announced is not due yet, and the launch of the one before is certain by the time of
-            // the list.
+            // The last that was announced is not due yet.
             int due = Math.max(0, requireNonNull(announced.get(job)).size() - 1);
-            look(job);
             Set<String> made = new HashSet<>(WorkLaunch.launches(job));
             made.removeAll(requireNonNull(earlier.get(job)));
             return new Launches(due, made.size(), periodic.prohibitsOverlap());

@@ -215,10 +215,7 @@ public record Group(
     /** Whether anything in its file depends on Consul. A template in a file of the task may. */
     public boolean usesConsul() {
         return block.allServices().stream().anyMatch(service -> !service.isInNomad())
-                || block.templates().stream()
-                        .anyMatch(template -> template.isInFile()
-                                || template.calls().stream()
-                                        .anyMatch(call -> call.source().isConsul()))
+                || block.templates().stream().anyMatch(template -> template.isInFile() || template.readsConsul())
                 || block.tasks().stream()
                         .flatMap(task -> task.texts().get().stream())
                         .anyMatch(NAMES_CONSUL.asPredicate());

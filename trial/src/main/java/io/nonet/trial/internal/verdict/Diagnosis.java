@@ -37,7 +37,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
 
     Causes causes() {
         Group group = seen.group();
-        Causes causes = new Causes(group, new TaskEvents(group, seen.before(), seen.seen()), seen.output());
+        Causes causes = new Causes(group, TaskEvents.of(seen), seen.output());
         if (round.impact().has(Trait.ENDS_TASKS) && job.unhealthy().isEmpty()) {
             causes.findings.removeIf(FindingType.TASK_ENDED::matches);
         }

@@ -74,7 +74,7 @@ final class Downtime {
         this.seen = seen;
         this.group = seen.group();
         this.down = down;
-        this.events = new TaskEvents(group, seen.before(), seen.seen());
+        this.events = TaskEvents.of(seen);
         this.waitedForItsClient = round.impact().has(Trait.TAKES_CLIENT_AWAY)
                 && !seen.after().isEmpty()
                 && clients(seen.after()).equals(clients(seen.before()));

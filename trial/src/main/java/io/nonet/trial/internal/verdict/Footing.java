@@ -28,12 +28,11 @@ record Footing(RoundRecord round, GroupRecord seen) {
 
     /** The checks that have spared a restarted task only since its allocation was young (Nomad's issue 9431). */
     private Stream<CheckBlock> stillInGrace() {
-        Optional<Duration> youngest = new TaskEvents(seen.group(), seen.before(), seen.seen())
-                .all().stream()
-                        .filter(one -> one.event().type().equals("Restarting")
-                                && seen.group().lastingTasks().contains(one.task()))
-                        .flatMap(one -> age(one).stream())
-                        .min(Comparator.naturalOrder());
+        Optional<Duration> youngest = TaskEvents.of(seen).all().stream()
+                .filter(one -> one.event().type().equals("Restarting")
+                        && seen.group().lastingTasks().contains(one.task()))
+                .flatMap(one -> age(one).stream())
+                .min(Comparator.naturalOrder());
         return seen.group().block().services().stream()
                 .flatMap(service -> service.checks().stream())
                 .filter(check -> check.timeToRestart().isPresent()

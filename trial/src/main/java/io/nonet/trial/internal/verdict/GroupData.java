@@ -45,7 +45,7 @@ final class GroupData {
                         some.writes().isPresent() && !isCache(some.probe().service()))
                 .toList();
         this.disks = seen.disks();
-        this.killed = new TaskEvents(group, seen.before(), seen.seen()).killedAfterTimeout();
+        this.killed = TaskEvents.of(seen).killedAfterTimeout();
         this.files = DataLoss.of(
                 disks,
                 file -> isCache(file)

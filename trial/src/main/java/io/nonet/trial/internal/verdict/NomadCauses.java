@@ -68,7 +68,7 @@ record NomadCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
     }
 
     private static List<Happened> events(GroupRecord group) {
-        return new TaskEvents(group.group(), group.before(), group.seen()).all();
+        return TaskEvents.of(group).all();
     }
 
     /** A task started again in its old allocation and did not work there, without what had prepared its first start. */

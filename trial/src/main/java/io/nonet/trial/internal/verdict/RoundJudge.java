@@ -156,7 +156,7 @@ public final class RoundJudge {
                 .filter(seen -> seen.down().isPresent())
                 .map(seen -> seen.group() + " had no healthy instance");
         Stream<String> events = round.groups().stream()
-                .flatMap(seen -> events(seen).all().stream())
+                .flatMap(seen -> TaskEvents.of(seen).all().stream())
                 .map(one -> one.subject() + " had the event " + one.event().type());
         Stream<String> verdicts = verdicts(round).stream()
                 .filter(one -> one.verdict() != Verdict.PASSED && !one.cameBackUnchecked())
@@ -360,7 +360,7 @@ public final class RoundJudge {
         }
         Optional<TaskEvents.Happened> pull = round.jobs().stream()
                 .flatMap(any -> any.groups().stream())
-                .flatMap(seen -> events(seen).all().stream())
+                .flatMap(seen -> TaskEvents.of(seen).all().stream())
                 .filter(one -> ClientPulls.isPull(one.event()))
                 .reduce((first, next) -> ClientPulls.isFailure(first.event()) ? first : next);
         if (Findings.anyFailure(findings) && pull.isPresent()) {
@@ -436,16 +436,12 @@ public final class RoundJudge {
     private Optional<String> uncheckedWork() {
         return job.groups().stream()
                 .filter(seen -> round.check().isEmpty() && !job.substitutes().standIns() && !job.isBatch())
-                .filter(seen ->
-                        seen.group().services().isEmpty() && !events(seen).all().isEmpty())
+                .filter(seen -> seen.group().services().isEmpty()
+                        && !TaskEvents.of(seen).all().isEmpty())
                 .findFirst()
                 .map(seen -> "The work of " + seen.group()
                         + " was interrupted. It has no service, so no request shows whether it"
                         + " lost any. Check that with --check COMMAND.");
-    }
-
-    private static TaskEvents events(GroupRecord seen) {
-        return new TaskEvents(seen.group(), seen.before(), seen.seen());
     }
 
     /** Withdraws what blames the job. */
@@ -604,7 +600,7 @@ public final class RoundJudge {
         }
         // A replacement may heal it, but not before all tasks of the instance have been stopped and have lost their
         // files.
-        events(seen)
+        TaskEvents.of(seen)
                 .firstUnableToRestart()
                 .filter(any -> impact.has(Trait.KILLS_TASK) && job.unhealthy().isEmpty() && !lackedAService(group))
                 .ifPresent(

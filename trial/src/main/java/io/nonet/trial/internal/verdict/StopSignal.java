@@ -23,7 +23,7 @@ record StopSignal(String client, long nanos, Duration toStop) {
     /** Those of a group in a round. */
     static List<StopSignal> of(RoundRecord round, GroupRecord seen) {
         Group group = seen.group();
-        TaskEvents events = new TaskEvents(group, seen.before(), seen.seen());
+        TaskEvents events = TaskEvents.of(seen);
         List<StopSignal> signals = new ArrayList<>();
         for (Happened one : events.all()) {
             Instant time = one.event().time();
@@ -46,16 +46,12 @@ record StopSignal(String client, long nanos, Duration toStop) {
     /** A note for each task that did not end on it. */
     static List<Finding> ignored(RoundRecord round, GroupRecord seen) {
         Group group = seen.group();
-        return new TaskEvents(group, seen.before(), seen.seen())
-                .killedAfterTimeout().stream()
-                        .map(task -> FindingType.IGNORED_STOP_SIGNAL.finding(
-                                "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
-                                        .formatted(
-                                                task,
-                                                group,
-                                                Phrases.seconds(group.killTimeout(task)),
-                                                why(round, seen, task))))
-                        .toList();
+        return TaskEvents.of(seen).killedAfterTimeout().stream()
+                .map(task -> FindingType.IGNORED_STOP_SIGNAL.finding(
+                        "Task %s of %s did not end on its stop signal, and was killed after its kill_timeout of %s. %s"
+                                .formatted(
+                                        task, group, Phrases.seconds(group.killTimeout(task)), why(round, seen, task))))
+                .toList();
     }
 
     private static String why(RoundRecord round, GroupRecord seen, String task) {

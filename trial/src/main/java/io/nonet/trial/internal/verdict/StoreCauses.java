@@ -74,8 +74,7 @@ record StoreCauses(RoundRecord round, GroupRecord seen, Traffic traffic) {
     }
 
     private Optional<Finding> splitBrain() {
-        boolean hasEnded = new TaskEvents(seen.group(), seen.before(), seen.seen())
-                .all().stream().anyMatch(TaskEvents.Happened::isExit);
+        boolean hasEnded = TaskEvents.of(seen).all().stream().anyMatch(TaskEvents.Happened::isExit);
         return Optional.of(FindingType.SPLIT_BRAIN.finding(
                         "No task of " + seen.group() + " ended, so its members dropped these writes"
                                 + " when they met again. One of them had acknowledged writes without its peers."))

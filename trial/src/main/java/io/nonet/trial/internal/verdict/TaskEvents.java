@@ -7,6 +7,7 @@ import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.TaskLives;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,6 +79,11 @@ public final class TaskEvents {
             });
         }
         events.sort(Comparator.comparing(one -> requireNonNullElse(one.event().time(), Instant.EPOCH)));
+    }
+
+    /** Those of a round. */
+    static TaskEvents of(GroupRecord seen) {
+        return new TaskEvents(seen.group(), seen.before(), seen.seen());
     }
 
     private static boolean asksToEnd(Event event) {

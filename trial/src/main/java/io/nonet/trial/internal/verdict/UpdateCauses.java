@@ -59,7 +59,7 @@ record UpdateCauses(RoundRecord round, JobRecord job, GroupRecord seen) {
         if (round.timeZero().isEmpty()) {
             return Optional.empty();
         }
-        List<Happened> events = new TaskEvents(seen.group(), seen.before(), seen.seen()).all();
+        List<Happened> events = TaskEvents.of(seen).all();
         Optional<Happened> prestart = events.stream()
                 // A quick task may have done its work before Nomad reports its start.
                 .filter(one -> one.event().type().equals("Task Setup") && isPrestart(one.task()) && !isOld(one))
