@@ -103,7 +103,7 @@ final class FailureText {
             List<Finding> causes = ofKind(Finding.CAUSE, one)
                     .filter(cause -> !told.contains(toldAs(one, cause)))
                     .toList();
-            causes.forEach(cause -> why.add(cause.text()));
+            causes.stream().map(Finding::text).distinct().forEach(why::add);
             causes.forEach(cause -> told.add(toldAs(one, cause)));
         }
         if (why.isEmpty()

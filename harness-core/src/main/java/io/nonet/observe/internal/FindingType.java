@@ -275,7 +275,8 @@ public enum FindingType {
             Accept.NO,
             "A template restarted the tasks because its input changed. Nomad restarts them all at about the same"
                     + " time, and leaves them listed as healthy.",
-            "Use `change_mode = \"signal\"`, or a `splay` that is much longer than a restart."),
+            "Let the program reload a file, with `change_mode = \"signal\"`. A `splay` that is much longer than a restart makes it rare"
+                    + " that all instances are down together, but requests to each still fail."),
     STALE_TEMPLATE(
             Gravity.CAUSE,
             Accept.NO,
@@ -314,6 +315,11 @@ public enum FindingType {
             "A replica passes its checks, but no longer gets the records of its primary.",
             "Let the server resume its replication by itself. Nomad runs no prestart or poststart task again"
                     + " when it restarts a task that has crashed. Let the check fail while the replica lags."),
+    UNSAVED_WRITES(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Acknowledged records were lost, although no file with data was left behind.",
+            "Let the program save each record before it acknowledges it, on a disk that is kept. If it is a cache, say so with `--cache SERVICE`."),
     VOLUME_USED_TWICE(
             Gravity.CAUSE,
             Accept.NO,
@@ -368,6 +374,12 @@ public enum FindingType {
             Accept.NO,
             "Nomad replaced all instances of a system job before any new one was healthy. Before Nomad 1.11 it does not wait for their health.",
             "Set `max_parallel = 1` in the `update` of the job, and a `stagger` that is longer than a stop and a start."),
+    STOPPED_FIRST(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A service is in one task, and its requests need another that Nomad stopped earlier. Nomad stops the `leader` first, then"
+                    + " the other main tasks, and then the sidecars.",
+            "Move the service and its `shutdown_delay` into the group. That delay holds for all tasks."),
     RUN_POLICY(
             Gravity.CAUSE,
             Accept.NO,
@@ -522,7 +534,7 @@ public enum FindingType {
             Accept.NO,
             "Nonet could not write to a database or a broker, for example because its login failed. If the service"
                     + " then got only TCP connections, and you gave no check, the result is inconclusive.",
-            "Remove the reason in the text, or check the data with `--check`."),
+            "Remove the reason in the text, or check the data with `--records` or `--check`."),
     STOPPED_WITHOUT_DELAY(
             Gravity.NOTE,
             Accept.NO,

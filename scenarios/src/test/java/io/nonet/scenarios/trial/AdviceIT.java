@@ -9,6 +9,7 @@ import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.trial.MistakenJob.Mistake;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,18 @@ class AdviceIT {
                 Stream.concat(
                         Mistake.ALL_UPDATED_AT_ONCE.in(FORMS.subList(2, 6)), Mistake.NO_CHECK.in(FORMS.subList(6, 8))),
                 trial -> trial.against(Disturbance.ROLLING_UPDATE));
+    }
+
+    @Test
+    void aChangedKeyRestartsNoTask(Cluster cluster) {
+        cluster.consul().kv().put("level", "1");
+
+        prove(
+                cluster,
+                Stream.concat(
+                        Mistake.RESTARTING_FILE.in(FORMS.subList(2, 5)),
+                        Mistake.RESTARTING_ENVIRONMENT.in(List.of(FORMS.get(0), FORMS.get(1), FORMS.get(5)))),
+                trial -> trial.against(Disturbance.CHANGED_KEY));
     }
 
     @Test

@@ -30,7 +30,7 @@ record MistakenJob(Mistake mistake, String form) {
             use IO::Select;
             use IO::Socket::INET;
             use Time::HiRes 'time';
-            $SIG{PIPE} = 'IGNORE';
+            $SIG{PIPE} = $SIG{HUP} = 'IGNORE';
             $SIG{INT} = sub { $stops = 1 } if $ENV{GRACEFUL};
             sleep $ENV{START_UP};
             $server = IO::Socket::INET->new(LocalPort => $ENV{NOMAD_PORT_http}, Listen => 99, ReuseAddr => 1) or die $!;
@@ -46,6 +46,14 @@ record MistakenJob(Mistake mistake, String form) {
             }
             """;
 
+    private static final String TEMPLATE = """
+
+            template {
+              destination = "local/level"
+              data        = "LEVEL={{ key `level` }}"
+              env         = @setsEnvironment
+            }""";
+
     /** Each has the advice that must mend it, and its settings as far as they differ from {@link #SOUND}. */
     enum Mistake {
         NO_DELAY("shutdown_delay", "delay=0s answer=1"),
@@ -55,6 +63,8 @@ record MistakenJob(Mistake mistake, String form) {
         SLOW_TIMERS("restart interval", "count=1 restartDelay=28s interval=40s startUp=3"),
         SLOW_REPLACEMENT("reschedule", "count=1 attempts=0 rescheduleDelay=28s"),
         SINGLE("count", "count=1 restartDelay=28s"),
+        RESTARTING_FILE("change_mode", "setsEnvironment=false startUp=2"),
+        RESTARTING_ENVIRONMENT("change_mode", "setsEnvironment=true startUp=2"),
         NO_CHECK_RESTART("check_restart", "timeout=2s"),
         FEW_REPLACEMENTS("reschedule", "replacements=2"),
         FAILS_FOR_GOOD("restart", ""),
@@ -173,7 +183,7 @@ record MistakenJob(Mistake mistake, String form) {
                         isSystem ? "" : ofServiceJob,
                         isInTask ? "" : service,
                         form.contains("bridge") ? "bridge" : "host",
-                        isInTask ? service : "");
+                        (isInTask ? service : "") + (mistake.settings.contains("setsEnvironment") ? TEMPLATE : ""));
         String all = mistake.settings + " " + SOUND + " name=" + name() + " provider="
                 + (form.contains("nomad") ? "nomad" : "consul");
         for (String setting : all.strip().split(" ", -1)) {

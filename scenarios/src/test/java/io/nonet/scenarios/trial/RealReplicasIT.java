@@ -10,6 +10,7 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.scenarios.SmallTopology;
+import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Stores with three members. */
+/** Stores with several members. */
 @Tag("trial")
 class RealReplicasIT {
     @RegisterExtension
@@ -46,6 +47,35 @@ class RealReplicasIT {
                 .map(Observation.Step::description)
                 .filteredOn(step -> step.startsWith("inject "))
                 .satisfies(steps -> assertThat(Set.copyOf(steps)).hasSize(2));
+    }
+
+    @Test
+    void aReplicaThatHasStoppedCopyingFailsAlthoughItsOwnDrainHealsIt(Cluster cluster) {
+        JobFile job = preferring(
+                preferring(ofBoard("redis-deaf-replica"), "primary", "nomad-client-1"), "replica", "nomad-client-0");
+
+        TrialResult result = Trial.of(job)
+                .against(Disturbance.DRAINED_CLIENT)
+                .maxOutage(RealServers.ANY_OUTAGE)
+                .run(cluster);
+
+        assertThat(RealServers.failures(result)).as(result.reason()).containsExactly("writes-lost");
+        assertThat(RealServers.ids(result.disturbances().get(0))).contains("stale-replica");
+        assertThat(result.findings("stale-template")).hasSize(1);
+        assertThat(cluster.timeline().snapshot().values(Observation.Step.class))
+                .map(Observation.Step::description)
+                .filteredOn(step -> step.startsWith("drain "))
+                .as("the default seed takes the primary's client first")
+                .startsWith("drain nomad-client-1");
+    }
+
+    private static JobFile preferring(JobFile job, String group, String client) {
+        String head = "group \"" + group + "\" {";
+        return RealServers.changed(
+                job,
+                head,
+                head + "\naffinity {\nattribute = \"${node.unique.name}\"\nvalue = \"" + client
+                        + "\"\nweight = 100\n}");
     }
 
     @Test

@@ -1,10 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import static io.nonet.scenarios.trial.Disturbance.CHANGED_SECRET;
-import static io.nonet.scenarios.trial.RealServers.advice;
 import static io.nonet.scenarios.trial.RealServers.advised;
-import static io.nonet.scenarios.trial.RealServers.again;
-import static io.nonet.scenarios.trial.RealServers.changed;
 import static io.nonet.scenarios.trial.RealServers.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,9 +26,9 @@ class RealSecretIT {
         RealServers.build("python");
     }
 
-    /** When each instance restarts is chance, so the test asks only that they may be far apart. */
+    /** No line helps: a process cannot reload its environment, and an old secret may expire. */
     @Test
-    void bothInstancesRestartAtOnceUnlessTheyHaveASplay(Cluster cluster) {
+    void bothInstancesRestartAtOnce(Cluster cluster) {
         JobFile billing = job("vault-app")
                 .withNeeds(JobNeeds.NONE.withVault(
                         VaultNeeds.NONE.withSecret("kv/billing", "payment_key", "pay-key-one")));
@@ -40,14 +37,6 @@ class RealSecretIT {
 
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
         assertThat(result.findings("template-restart")).isNotEmpty();
-        assertThat(advised(result)).containsExactly("splay");
-        assertThat(advice(result, "splay").lines()).contains("\"60s\"");
-
-        TrialResult better = again(cluster, changed(billing, "destination =", "splay = \"60s\"\ndestination ="))
-                .against(CHANGED_SECRET)
-                .run(cluster);
-
-        assertThat(better.findings("changed-value")).as(better.reason()).isNotEmpty();
-        assertThat(advised(better)).isEmpty();
+        assertThat(advised(result)).isEmpty();
     }
 }

@@ -48,6 +48,17 @@ class RealStateIT {
     }
 
     @Test
+    void aServerWithoutAServiceIsState(Cluster cluster) {
+        TrialResult result = Trial.of(ofBoard("store-in-sidecar"))
+                .against(Disturbance.ROLLING_UPDATE)
+                .run(cluster);
+
+        assertThat(RealServers.failures(result)).as(result.reason()).contains("failed-requests");
+        assertThat(result.findings("no-writes")).hasSize(1);
+        assertThat(advised(result)).doesNotContain("update", "count");
+    }
+
+    @Test
     void aProxyBesideAServerGetsNoWrites(Cluster cluster) {
         TrialResult result = Trial.of(RealServers.job("redis-proxy"))
                 .against(Disturbance.LOST_CONSUL_AGENT)

@@ -30,6 +30,7 @@ public record TaskBlock(
         String driver,
         String hook,
         boolean isSidecar,
+        boolean isLeader,
         Optional<VaultBlock> vault,
         Duration shutdownDelay,
         Duration killTimeout,

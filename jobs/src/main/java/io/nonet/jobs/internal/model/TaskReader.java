@@ -36,6 +36,7 @@ final class TaskReader {
                 task.text("Driver"),
                 task.text("Lifecycle/Hook"),
                 task.isTrue("Lifecycle/Sidecar"),
+                task.isTrue("Leader"),
                 task.givenBlock("Vault").map(TaskReader::vault),
                 task.timeOrZero("ShutdownDelay"),
                 task.timeOrZero("KillTimeout"),

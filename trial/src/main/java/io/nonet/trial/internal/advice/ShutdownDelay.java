@@ -21,9 +21,22 @@ public final class ShutdownDelay {
                 .toList();
     }
 
+    /** For a task that has to run for as long as another, which has the service. */
+    public static Advice ofHelper(Group group, String task, Duration delay) {
+        return ServiceAdvice.inGroup(
+                group,
+                "shutdown_delay",
+                "Keep this task running for as long as the one that has the service.",
+                ServiceAdvice.block("task \"" + task + "\"", line(delay)));
+    }
+
+    private static String line(Duration delay) {
+        return "shutdown_delay = \"" + delay.toSeconds() + "s\"";
+    }
+
     /** For at least one service of the group. */
     public static Advice advice(Group group, List<ServiceBlock> services, Duration delay, String why) {
-        String line = "shutdown_delay = \"" + delay.toSeconds() + "s\"";
+        String line = line(delay);
         List<TaskBlock> tasks = group.block().tasks().stream()
                 .filter(task ->
                         services.stream().anyMatch(service -> service.task().equals(Optional.of(task.name()))))

@@ -111,6 +111,17 @@ public final class CheckRuns implements AutoCloseable {
         }
     }
 
+    /** Waits until the check passes again, or has failed for longer than this. */
+    public void awaitPass(Duration accepted) {
+        BooleanSupplier isDecided = () -> CheckRecord.failingSince(List.copyOf(during))
+                .map(first ->
+                        !between(first + accepted.toNanos() + 1, Long.MAX_VALUE).isEmpty())
+                .orElse(true);
+        if (repeating != null && !isDecided.getAsBoolean()) {
+            waits.until("your check passes again", accepted.plus(LONGEST_RUN.multipliedBy(2)), Waits.that(isDecided));
+        }
+    }
+
     /** The finished runs that began in this time of the disturbance. */
     public List<Run> between(long from, long to) {
         return during.stream()

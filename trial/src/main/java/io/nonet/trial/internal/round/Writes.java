@@ -35,6 +35,11 @@ public record Writes(
         }
     }
 
+    /** The reading that lacks more records, or else the later one. */
+    public Writes worse(Writes later) {
+        return lost > later.lost || (lost == later.lost && notEverywhere > later.notEverywhere) ? this : later;
+    }
+
     /** Whether they show that the server has its data; empty if they show nothing. */
     public Optional<Boolean> areAllThere() {
         return notRead.isPresent() || acknowledged == 0 ? Optional.empty() : Optional.of(lost + notEverywhere == 0);

@@ -183,6 +183,12 @@ final class Round {
         Map<Group, List<String>> left = Map.of();
         Map<Group, List<String>> leftBefore;
         do {
+            if (!left.isEmpty()) {
+                // The next hit may heal what the last has broken, as the restart of a replica that no longer copies
+                // does.
+                setup.clients().compareCopies();
+                check.awaitPass(setup.limits().acceptableOutage());
+            }
             long start = now();
             disturber.run(stage);
             // Nomad has finished a drain or an update by now. What else is no fault may only begin to show.

@@ -24,6 +24,7 @@ import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Writes;
 import io.nonet.trial.internal.store.Ledger;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -85,6 +86,9 @@ public final class Clients implements AutoCloseable {
     private final Map<ServiceProbe, Supplier<Sender>> starts = new HashMap<>();
     private final Map<ServiceProbe, KeptClients> kept = new HashMap<>();
     private final Map<ServiceProbe, StoreService> withRecords = new LinkedHashMap<>();
+
+    /** The worst reading of each of these in this round so far. */
+    private final Map<ServiceProbe, Writes> midway = new HashMap<>();
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
@@ -204,6 +208,7 @@ public final class Clients implements AutoCloseable {
      * @throws InconclusiveException if the first record cannot be written and read
      */
     public void startRecords(ServiceProbe asked, RecordRequests requests, Duration timeout) {
+        stores.refused.keySet().removeIf(probe -> probe.service().equals(asked.service()));
         Supplier<List<Target>> listed = stores.listed(asked);
         ServiceProbe.Call call = asked.call().replacedBy(requests.write());
         HttpRecords records = new HttpRecords(
@@ -295,14 +300,24 @@ public final class Clients implements AutoCloseable {
                                     .map(own -> own.since(begin))
                                     .orElse(List.of()),
                             Optional.ofNullable(withRecords.get(probe))
-                                    .map(store -> store.readBack(
-                                            cluster.timeline(),
-                                            jobs.instances(probe.service()),
-                                            !failing.containsKey(probe))),
+                                    .map(store -> readBack(store, !failing.containsKey(probe)))
+                                    .map(last ->
+                                            midway.getOrDefault(probe, last).worse(last)),
                             Optional.ofNullable(stores.refused.get(probe)),
                             senders.get(probe) instanceof PacedSender);
                 })
                 .toList();
+    }
+
+    /** Reads the records back in the middle of a round, if any have copies. What is missing now counts at its end. */
+    public void compareCopies() {
+        if (withRecords.values().stream().anyMatch(StoreService::hasCopies)) {
+            withRecords.forEach((probe, store) -> midway.merge(probe, readBack(store, true), Writes::worse));
+        }
+    }
+
+    private Writes readBack(StoreService store, boolean hopeful) {
+        return store.readBack(cluster.timeline(), jobs.instances(store.probe.service()), hopeful);
     }
 
     /** Call it when the jobs were started anew, and so owe nobody their records. */
@@ -317,8 +332,9 @@ public final class Clients implements AutoCloseable {
         return work;
     }
 
-    /** Sets how often the clients ask from now on. */
+    /** Begins a round, and sets how often the clients ask in it. */
     public void prepareFor(Impact impact) {
+        midway.clear();
         throttle.setFullRate(impact.kind() == Kind.GRACEFUL);
     }
 

@@ -18,13 +18,17 @@ import java.util.stream.Collectors;
  * @param labels the port as the job file names it, and those to which a sidecar passes its connections
  */
 record Listeners(Cluster cluster, RunningJob job, Group group, Allocation allocation, List<String> labels) {
+    List<RunningTask> tasks() {
+        return RunningTask.of(cluster, group.block(), allocation);
+    }
+
     /** The tasks that may have the port. A container with a network of its own has only those that it publishes. */
     List<RunningTask> candidates() {
         List<String> publishers = group.block().tasks().stream()
                 .filter(task -> task.publishedPorts().contains(labels.get(0)))
                 .map(TaskBlock::name)
                 .toList();
-        return RunningTask.of(cluster, group.block(), allocation).stream()
+        return tasks().stream()
                 .filter(task -> publishers.isEmpty() || publishers.contains(task.name()))
                 .toList();
     }

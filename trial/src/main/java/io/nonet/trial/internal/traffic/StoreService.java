@@ -69,6 +69,11 @@ final class StoreService {
         return task;
     }
 
+    /** Whether it is a replica, or has several instances. */
+    boolean hasCopies() {
+        return usuallyListed > 1 || writer.isEmpty();
+    }
+
     /** A replica gets logins, since it takes no writes. */
     ServiceTraffic.Client client(LongSupplier nanos) {
         if (writer.isPresent()) {
@@ -112,7 +117,7 @@ final class StoreService {
             if (now.notRead().isPresent()) {
                 return hopeful ? now.notRead() : Optional.empty();
             }
-            boolean mayLag = usuallyListed > 1 || writer.isEmpty() || probe.isChosen();
+            boolean mayLag = hasCopies() || probe.isChosen();
             boolean mayCatchUp = mayLag && timeline.since(lastProgress.get()).compareTo(WITHOUT_PROGRESS) < 0;
             // A leader that was cut off stays listed until it learns of its successor.
             boolean hasTwoLeaders = listed.get().size() > usuallyListed

@@ -86,11 +86,13 @@ final class Stores implements AutoCloseable {
                         probe,
                         "its group runs a server that Nonet knows, but its port does not answer like one (" + why
                                 + ")"));
+        List<ServiceProbe> reached = Stream.concat(servers.keySet().stream(), refused.keySet().stream())
+                .toList();
         besideAServer.stream()
-                .filter(probe -> groups(probe)
-                        .noneMatch(group -> found.keySet().stream().anyMatch(other -> other.reaches(group))))
+                .filter(probe ->
+                        groups(probe).noneMatch(group -> reached.stream().anyMatch(other -> other.reaches(group))))
                 .forEach(probe -> refused.put(
-                        probe, "another program has its port, and the server beside that has no port of the group"));
+                        probe, "its group runs a database or a broker, but no service has the port of that"));
         List.copyOf(found.keySet()).forEach(this::demoteIfItCopies);
         settle("the replicas have a first record", TO_REPLICATE, readOnly.keySet(), this::findPrimary)
                 .keySet()
@@ -161,6 +163,11 @@ final class Stores implements AutoCloseable {
             Map<Listeners, List<RunningTask>> known = new LinkedHashMap<>();
             tasks.forEach((own, all) -> known.put(own, serversOf(probe, own.group(), all)));
             if (known.values().stream().allMatch(List::isEmpty)) {
+                if (tasks.keySet().stream()
+                        .flatMap(own -> own.tasks().stream())
+                        .anyMatch(task -> Database.isIn(task, false))) {
+                    besideAServer.add(probe);
+                }
                 return Optional.empty();
             }
             List<RunningTask> owners = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.verdict;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -24,7 +25,6 @@ public final class Causes {
     private static final Pattern PORT_TAKEN =
             Pattern.compile("(?i)address (already )?in use|port is already allocated|EADDRINUSE");
     private static final int LONGEST_OUTPUT = 200;
-    private static final Duration LONG_SPLAY = Duration.ofSeconds(60);
 
     public final List<Finding> findings = new ArrayList<>();
     public final List<Advice> advice = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class Causes {
                         FindingType.TEMPLATE_RESTART.finding(
                                 "A template with env = true can only restart task " + task
                                         + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
-                splay(task);
+                keepEnvironment(task);
             }
             changeMode(
                     task,
@@ -96,26 +96,26 @@ public final class Causes {
         });
     }
 
-    /** Each instance waits for a random part of it, so they rarely restart together. */
-    private void splay(String task) {
+    /** Only for keys and variables. A task that kept an old address or an expired secret would fail later. */
+    private void keepEnvironment(String task) {
         templatesOf(task)
                 .filter(template ->
                         template.isEnvironment() && template.changeMode().equals("restart"))
-                .filter(template ->
-                        !template.calls().isEmpty() && template.longestDelay().compareTo(LONG_SPLAY) < 0)
-                .filter(any -> group.count() > 1)
+                .filter(template -> !template.calls().isEmpty()
+                        && template.calls()
+                                .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE)))
                 .forEach(template -> advice.add(new Advice(
-                        "splay",
-                        "Let each instance wait for a random time before it restarts, so that the others go on. Requests to the one that restarts still fail.",
+                        "change_mode",
+                        "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.",
                         """
                         group "%s" {
                           task "%s" {
                             template {
                               destination = "%s"
-                              splay       = "%ds"
+                              change_mode = "noop"
                             }
                           }
-                        }""".formatted(group.name(), task, template.destination(), LONG_SPLAY.toSeconds()),
+                        }""".formatted(group.name(), task, template.destination()),
                         Findings.location(template.origin()))));
     }
 
@@ -217,7 +217,7 @@ public final class Causes {
     /** Explains requests that do not succeed again by the templates that look up services. */
     void staleAddresses() {
         group.block().tasks().forEach(task -> task.templates().forEach(template -> {
-            if (!template.lookups().isEmpty()) {
+            if (task.lasts() && !template.lookups().isEmpty()) {
                 staleAddresses(task.name(), template);
             }
         }));

@@ -66,6 +66,12 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         ofUpdate.ifPresentOrElse(causes.findings::add, () -> traffic()
                 .forEach(some ->
                         new StoreCauses(round, seen, some).find(hasSuffered).ifPresent(causes.findings::add)));
+        if (causes.findings.stream().anyMatch(FindingType.STALE_REPLICA::matches)) {
+            causes.staleAddresses();
+            // Few databases take a new primary from a signal.
+            causes.advice.removeIf(change -> change.stanza().equals("change_mode"));
+        }
+        stopOrder().ifPresent(order -> causes.findings.add(order.cause()));
         cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
         boolean wasStopped = round.impact().stopsInstances();
         GroupData data = new GroupData(round, seen);
@@ -86,6 +92,12 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
 
     private Optional<Finding> ofUpdate() {
         return hasSuffered ? new UpdateCauses(round, job, seen).find() : Optional.empty();
+    }
+
+    private Optional<StopOrder> stopOrder() {
+        return hasSuffered && round.impact().stopsInstances() && instances() > 1
+                ? StopOrder.find(round, seen)
+                : Optional.empty();
     }
 
     private Optional<BadRelease> release() {
@@ -156,16 +168,18 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 || traffic().isEmpty()
                 || traffic().stream()
                         .anyMatch(some -> some.requests().failed().stream().anyMatch(Requests::foundNoInstance));
-        Optional<Advice> longerDelay = cutOff().stream()
-                .max(Comparator.comparing(SlowAnswers::answer))
-                .map(slow -> slow.longerDelay(seen.group()));
+        Optional<StopOrder> order = stopOrder();
+        Optional<Advice> longerDelay = order.isPresent()
+                ? order.get().advice()
+                : cutOff().stream()
+                        .max(Comparator.comparing(SlowAnswers::answer))
+                        .map(slow -> slow.longerDelay(seen.group()));
+        boolean takesUsualDelay = order.isEmpty() && longerDelay.isEmpty() && !hasOneWriter;
         return Stream.concat(
                         longerDelay.stream(),
                         all.stream()
-                                .filter(change -> longerDelay.isEmpty()
-                                        || !change.stanza().equals("shutdown_delay"))
                                 .filter(change ->
-                                        !hasOneWriter || !change.stanza().equals("shutdown_delay"))
+                                        takesUsualDelay || !change.stanza().equals("shutdown_delay"))
                                 .filter(change -> wasDown || !change.stanza().equals("update"))
                                 .filter(change ->
                                         !isPinned || !Set.of("count", "spread").contains(change.stanza())))

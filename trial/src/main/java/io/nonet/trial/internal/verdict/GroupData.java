@@ -226,6 +226,19 @@ final class GroupData {
                             .filter(any -> !wasStopped || killed.contains(writes.task()))
                             .ifPresent(weakness -> causes.advice.add(advice(writes.task(), weakness)));
                 });
+        if (causes.findings.isEmpty() && causes.advice.isEmpty() && lostWhatNoFileHad()) {
+            causes.findings.add(FindingType.UNSAVED_WRITES.finding("Nonet saw no file with data that " + group
+                    + " has left behind. So its program probably had the lost records only in its memory."));
+        }
+    }
+
+    /** A group that calls others may have passed its records on. */
+    private boolean lostWhatNoFileHad() {
+        return writes().anyMatch(one -> one.lost() > 0)
+                && !disks.changes().isEmpty()
+                && !Findings.anyFailure(files.findings(group, Evidence.NONE))
+                && files.files(Fate.MAYBE_LEFT_BEHIND).isEmpty()
+                && round.groups().stream().noneMatch(other -> group.looksUp(other.group()));
     }
 
     private Advice advice(String task, Writes.Weakness weakness) {

@@ -18,7 +18,7 @@ import java.util.List;
  * @param nanos on the timeline
  * @param toStop how long the task had from then on; zero if it did not end in that time
  */
-record StopSignal(String client, long nanos, Duration toStop) {
+record StopSignal(String client, String allocation, String task, long nanos, Duration toStop) {
 
     /** Those of a group in a round. */
     static List<StopSignal> of(RoundRecord round, GroupRecord seen) {
@@ -32,6 +32,8 @@ record StopSignal(String client, long nanos, Duration toStop) {
                     && round.timeZero().isPresent()) {
                 signals.add(new StopSignal(
                         one.allocation().nodeName(),
+                        one.allocation().id(),
+                        one.task(),
                         Duration.between(round.timeZero().get(), time)
                                 .plus(group.shutdownDelay(one.task()))
                                 .toNanos(),

@@ -169,6 +169,18 @@ class ClaimsTest {
         assertThat(TestingRound.has(result, "stale-replica")).isEqualTo(isStale);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, true, true", "5, false, false", "0, true, false"})
+    void recordsThatAreLostWithoutAFileWereNeverSaved(int lost, boolean sawFiles, boolean isCause) {
+        List<DiskRecord.Change> changes = sawFiles ? List.of(new DiskRecord.Change(List.of(), List.of())) : List.of();
+        JobTried result = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
+                .group(GROUP, new DiskRecord(Map.of(), changes, false, Set.of(), Optional.empty()))
+                .traffic(tenSeconds(TCP.writingOverHttp(), ""), writes("", lost, 0, false), Optional.empty())
+                .verdict();
+
+        assertThat(TestingRound.has(result, "unsaved-writes")).isEqualTo(isCause);
+    }
+
     @Test
     void twoMembersThatTakeNoWritesAloneLackAQuorum() {
         Integer[] failing = {1, 2, 3, 4, 5, 6, 7};

@@ -3,6 +3,8 @@ package io.nonet.trial.internal.verdict;
 import static io.nonet.trial.internal.verdict.TestingRound.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.testing.TestingJob;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -15,6 +17,7 @@ import io.nonet.trial.internal.round.Span;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.Trait;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +119,44 @@ class NomadCausesTest {
                         .group(group, run("a", "running", "t Started"))
                         .told())
                 .contains(finding);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | 0 | 3 | stopped-first, +shutdown_delay
+            true  | 0 | 3 | stopped-first
+            false | 0 | 7 | last-event
+            false | 5 | 3 | last-event
+            """)
+    void aTaskThatStopsBeforeTheOneWithTheServiceIsNamed(boolean isLeader, long delay, int failing, String told) {
+        Group group = TestingGroups.ofType(
+                "service",
+                2,
+                "'Tasks':[{%s'Name':'t','ShutdownDelay':5000000000},{'Name':'p','Leader':%s,'ShutdownDelay':%d}]"
+                        .formatted(WEB, isLeader, Duration.ofSeconds(delay).toNanos()));
+
+        assertThat(new TestingRound(Impact.of(Kind.GRACEFUL, Trait.DRAINS))
+                        .requests(TestingRound.tenSeconds(
+                                ServiceProbe.ofChecks(List.of(group)).get(0), "502", failing))
+                        .group(group, run("a", "complete", "p Killing, t Killing"))
+                        .told())
+                .endsWith(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key, true", "nomadVar, true", "service, false", "secret, false"})
+    void aTaskIsAdvisedToKeepItsEnvironmentOnlyIfThatStaysValid(String function, boolean isAdvised) {
+        Group group = TestingGroups.group(
+                WEB + "'Tasks':[{'Name':'t','Templates':[{'Envvars':true,'EmbeddedTmpl':'{{ key `a` }}{{ " + function
+                        + " `b` }}'}]}]");
+        Event restart =
+                new Event("Restart Signaled", Instant.EPOCH, "Template with change_mode restart re-rendered", Map.of());
+        TaskState task = new TaskState("running", false, 1, null, null, List.of(restart));
+
+        assertThat(failing(Impact.of(Kind.INDIRECT), group, "refused")
+                        .group(group, TestingJob.allocation("aaaaaaaa", "g", "a", "running", Map.of("t", task)))
+                        .told())
+                .endsWith(isAdvised ? "+change_mode" : "template-restart");
     }
 
     @Test

@@ -37,7 +37,8 @@ class SlowAnswersTest {
 
         assertThat(slow.tooFew(
                                 TestingGroups.group(WEB),
-                                List.of(new StopSignal("a", stoppedAt * SECOND, Duration.ofSeconds(toStop))))
+                                List.of(new StopSignal(
+                                        "a", "aaaaaaaa", "web", stoppedAt * SECOND, Duration.ofSeconds(toStop))))
                         .isPresent())
                 .isEqualTo(isTooFew);
     }
