@@ -100,8 +100,13 @@ public record GossipRotationScenario(Cluster cluster, Story story) implements Cl
                 .toList();
     }
 
-    /** All that any member of Consul or Nomad has. */
+    /** All that any member of Consul or Nomad has. The question goes by gossip, and fails if it misses a member. */
     private Set<String> keys() {
+        return await("all members tell their keys", Polling.READY_AGAIN)
+                .until(this::askForKeys, keys -> !keys.isEmpty());
+    }
+
+    private Set<String> askForKeys() {
         Set<String> keys = new HashSet<>(cluster.consul().agent().keyring().keys());
         keys.addAll(cluster.nomad().agent().keyring().keys());
         return keys;
