@@ -42,6 +42,8 @@ public final class JobWatch implements AutoCloseable {
     /** Services of which no group has a healthy instance. */
     public final Spans<String> servicesDown = new Spans<>();
 
+    private static final Duration TO_SEE_AN_EVENT = Duration.ofSeconds(1);
+
     private final Cluster cluster;
     private final TrialJobs jobs;
     private final Spans<Group> tooMany = new Spans<>();
@@ -192,9 +194,13 @@ public final class JobWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** When the timeline began, by the clients' clock: an event that was seen at once tells it to a fraction of a second. */
+    /**
+     * When the timeline began, by the clients' clock. An event that was seen at once tells it to a fraction of a second, which is too
+     * rough to order a signal and a request. So this computer's clock counts if it agrees, as it does with containers.
+     */
     public Optional<Instant> timeZero() {
-        return timeZero;
+        Instant own = cluster.timeline().instant().minusNanos(cluster.timeline().nanos());
+        return timeZero.map(seen -> Duration.between(seen, own).abs().compareTo(TO_SEE_AN_EVENT) < 0 ? own : seen);
     }
 
     /** Present if more copies of a group ran than its count. */
