@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 
 /** Reads a task, with its templates. */
 final class TaskReader {
+    /** Functions of templates whose value is another each time. */
+    private static final Pattern CHANGING = Pattern.compile(
+            "\\{\\{[^}]*\\b(timestamp|pkiCert|(sprig_)?(now|uuidv4|rand\\w+|gen[A-Z]\\w+|bcrypt|htpasswd))\\b");
+
     /** Default of {@code splay}: {@code Template.Canonicalize} in {@code api/tasks.go} of Nomad 1.6.3. */
     private static final Duration USUAL_SPLAY = Duration.ofSeconds(5);
 
@@ -185,6 +189,7 @@ final class TaskReader {
                 template.text("ChangeSignal"),
                 template.isTrue("Envvars"),
                 template.isTrue("Once"),
+                CHANGING.matcher(content.text()).find(),
                 template.time("Splay").orElse(USUAL_SPLAY).plus(template.timeOrZero("Wait/Min")),
                 content.calls(),
                 Hidden.of(content.secrets()),

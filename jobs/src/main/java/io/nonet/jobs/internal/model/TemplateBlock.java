@@ -13,6 +13,7 @@ import java.util.List;
  * @param changeMode {@code restart}, {@code signal}, {@code script} or {@code noop}
  * @param isEnvironment whether it sets the task's variables
  * @param isOnce whether Nomad renders it only at the start
+ * @param differsEachTime whether it has another text whenever it is rendered, as with {@code timestamp}
  * @param longestDelay from a change to telling the task: its {@code splay} and its least {@code wait}
  * @param calls what it asks Consul, Nomad and Vault for, in its order
  * @param secrets the calls of Vault, with what it takes from their answers
@@ -26,6 +27,7 @@ public record TemplateBlock(
         String changeSignal,
         boolean isEnvironment,
         boolean isOnce,
+        boolean differsEachTime,
         Duration longestDelay,
         List<TemplateCall> calls,
         Hidden<List<SecretRead>> secrets,

@@ -13,14 +13,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Restarts a client's Nomad agent, as each upgrade does. It takes over the running tasks, and renders their templates again. */
 final class RestartedAgent implements Disturber {
-    /** Functions whose value is another each time. */
-    private static final Pattern CHANGING = Pattern.compile(
-            "\\{\\{[^}]*\\b(timestamp|pkiCert|(sprig_)?(now|uuidv4|rand\\w+|gen[A-Z]\\w+|bcrypt|htpasswd))\\b");
-
     private static final Duration TO_RENDER = Duration.ofSeconds(3);
 
     /** Nomad's usual splay, and more. */
@@ -40,9 +35,7 @@ final class RestartedAgent implements Disturber {
     public Optional<Occasion> occasion(Group group, List<Group> all) {
         return Occasion.ofTemplate(
                         group,
-                        template -> template.tellsItsTask()
-                                && CHANGING.matcher(template.content().get().text())
-                                        .find(),
+                        template -> template.tellsItsTask() && template.differsEachTime(),
                         "has another text each time")
                 .or(() -> Occasion.ofStart(group))
                 .map(Occasion::toRun);

@@ -77,7 +77,7 @@ public final class Causes {
             found(
                     task,
                     FindingType.TEMPLATE_RESTART.finding(
-                            "A template restarted task %s in %s of %s, since what it reads had changed. Nomad does that in all"
+                            "A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
                                             .formatted(task, Phrases.count(instances, "instance"), group)
                                     + " instances at once, but for the template's splay, and leaves them listed as healthy."));
             if (templatesOf(task).anyMatch(TemplateBlock::isEnvironment)) {
@@ -86,8 +86,14 @@ public final class Causes {
                         FindingType.TEMPLATE_RESTART.finding(
                                 "A template with env = true can only restart task " + task
                                         + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
-                keepEnvironment(task);
             }
+            restarting(task)
+                    .filter(TemplateBlock::differsEachTime)
+                    .forEach(template -> found(
+                            task,
+                            FindingType.TEMPLATE_RESTART.finding("The template " + template.destination()
+                                    + " has another text each time, and an agent that restarts renders it again.")));
+            keepValues(task);
             changeMode(
                     task,
                     "restart",
@@ -96,14 +102,23 @@ public final class Causes {
         });
     }
 
-    /** Only for keys and variables. A task that kept an old address or an expired secret would fail later. */
-    private void keepEnvironment(String task) {
-        templatesOf(task)
-                .filter(template ->
-                        template.isEnvironment() && template.changeMode().equals("restart"))
-                .filter(template -> !template.calls().isEmpty()
-                        && template.calls()
-                                .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE)))
+    /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */
+    private static boolean mayStayOld(TemplateBlock template) {
+        if (template.calls().isEmpty()) {
+            return template.differsEachTime();
+        }
+        return template.isEnvironment()
+                && template.calls()
+                        .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE));
+    }
+
+    private Stream<TemplateBlock> restarting(String task) {
+        return templatesOf(task).filter(template -> template.changeMode().equals("restart"));
+    }
+
+    private void keepValues(String task) {
+        restarting(task)
+                .filter(Causes::mayStayOld)
                 .forEach(template -> advice.add(new Advice(
                         "change_mode",
                         "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.",

@@ -144,11 +144,18 @@ class NomadCausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"key, true", "nomadVar, true", "service, false", "secret, false"})
-    void aTaskIsAdvisedToKeepItsEnvironmentOnlyIfThatStaysValid(String function, boolean isAdvised) {
+    @CsvSource({
+        "key `a`, true",
+        "nomadVar `a`, true",
+        "timestamp, true",
+        "env `a`, false",
+        "service (key `a`), false",
+        "secret `a`, false",
+        "pkiCert `a`, false"
+    })
+    void aTaskIsAdvisedToKeepItsEnvironmentOnlyIfThatStaysValid(String action, boolean isAdvised) {
         Group group = TestingGroups.group(
-                WEB + "'Tasks':[{'Name':'t','Templates':[{'Envvars':true,'EmbeddedTmpl':'{{ key `a` }}{{ " + function
-                        + " `b` }}'}]}]");
+                WEB + "'Tasks':[{'Name':'t','Templates':[{'Envvars':true,'EmbeddedTmpl':'{{ " + action + " }}'}]}]");
         Event restart =
                 new Event("Restart Signaled", Instant.EPOCH, "Template with change_mode restart re-rendered", Map.of());
         TaskState task = new TaskState("running", false, 1, null, null, List.of(restart));
