@@ -142,7 +142,7 @@
                 </configuration>
                 <executions>
                     <execution>
-                        <!-- Tests with this tag launch several clusters at once, which fills two cores. -->
+                        <!-- Tests with this tag launch several clusters or try many jobs at once, which fills two cores. -->
                         <id>alone</id>
                         <goals>
                             <goal>integration-test</goal>

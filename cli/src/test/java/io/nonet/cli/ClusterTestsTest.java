@@ -41,7 +41,9 @@ class ClusterTestsTest {
         assertThat(TestSources.onContainers())
                 .filteredOn(file -> file.contains("/scenarios/trial/"))
                 .isNotEmpty()
-                .allSatisfy(file -> assertThat(ROOT.resolve(file)).content().contains("\n@Tag(\"trial\")\n"));
+                .allSatisfy(file -> assertThat(ROOT.resolve(file))
+                        .content()
+                        .containsAnyOf("\n@Tag(\"trial\")\n", "\n@Tag(\"alone\")\n"));
     }
 
     @Test

@@ -15,8 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each job fails for one mistake, and survives with nothing but the advice for that. Many jobs share a round. */
-@Tag("trial")
+/**
+ * Each job fails for one mistake, and survives with nothing but the advice for that. Up to twelve jobs share a round, which leaves two
+ * cores no room for other trials.
+ */
+@Tag("alone")
 class AdviceIT {
     @RegisterExtension
     static final NonetExtension NONET =
