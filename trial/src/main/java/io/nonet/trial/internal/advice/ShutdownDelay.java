@@ -30,8 +30,9 @@ public final class ShutdownDelay {
                 ServiceAdvice.block("task \"" + task + "\"", line(delay)));
     }
 
+    /** Rounded up to seconds. */
     private static String line(Duration delay) {
-        return "shutdown_delay = \"" + delay.toSeconds() + "s\"";
+        return "shutdown_delay = \"" + delay.plusMillis(999).toSeconds() + "s\"";
     }
 
     /** For at least one service of the group. */

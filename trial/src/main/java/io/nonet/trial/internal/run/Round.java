@@ -184,8 +184,7 @@ final class Round {
         Map<Group, List<String>> leftBefore;
         do {
             if (!left.isEmpty()) {
-                // The next hit may heal what the last has broken, as the restart of a replica that no longer copies
-                // does.
+                // The next hit may heal what the last has broken, such as a replica that no longer copies.
                 setup.clients().compareCopies();
                 check.awaitPass(setup.limits().acceptableOutage());
             }

@@ -97,8 +97,7 @@ public final class Causes {
             changeMode(
                     task,
                     "restart",
-                    "Let the task reload the file on a signal; use the signal that its program reloads on. If it cannot, set a"
-                            + " splay much longer than a restart, such as splay = \"60s\", so that instances rarely restart together.");
+                    "Let the task reload the file on a signal; use the signal that its program reloads on.");
         });
     }
 
