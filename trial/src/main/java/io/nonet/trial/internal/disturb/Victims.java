@@ -43,6 +43,9 @@ public final class Victims {
     /** For each replicated store, the members that were not hit yet. */
     private final Map<Group, Set<Member>> membersLeft = new LinkedHashMap<>();
 
+    /** The ids of the allocations that were hit as members. */
+    private final Set<String> membersHit = new HashSet<>();
+
     /** In the order in which they are aimed at. */
     private enum Member {
         LEADER,
@@ -110,14 +113,19 @@ public final class Victims {
 
     /** Whether an instance of a replicated store is what is to be hit next: first the leader, then another. */
     boolean isNext(Group group, Leader leader, Allocation instance) {
+        Member role = member(leader, instance);
+        // The leader that was hit is usually a follower by now. Of two members it is then the only one.
+        boolean isRepeat = role == Member.FOLLOWER && membersHit.contains(instance.id()) && group.count() > 2;
         return membersLeft.computeIfAbsent(group, any -> EnumSet.allOf(Member.class)).stream()
-                .findFirst()
-                .equals(Optional.of(member(leader, instance)));
+                        .findFirst()
+                        .equals(Optional.of(role))
+                && !isRepeat;
     }
 
     /** Call it for a group of which {@link #isNext} was asked. */
     void hits(Group group, Leader leader, Allocation instance) {
         requireNonNull(membersLeft.get(group)).remove(member(leader, instance));
+        membersHit.add(instance.id());
     }
 
     private static Member member(Leader leader, Allocation instance) {
