@@ -50,8 +50,12 @@ class TrialScopeIT {
                 .singleElement()
                 .satisfies(round -> assertThat(RoundJudge.verdicts(RoundJson.read(round)))
                         .usingRecursiveComparison()
-                        .ignoringFieldsMatchingRegexes(".*conditions")
+                        .ignoringFieldsMatchingRegexes(".*conditions", ".*notChecked")
                         .isEqualTo(result.disturbances().subList(0, 1)));
+        assertThat(result.disturbances().get(0).details().orElseThrow().notChecked())
+                .as("the trial adds what the file calls for to what the round has not checked")
+                .satisfiesExactly(first -> assertThat(first).contains("--check"), second -> assertThat(second)
+                        .contains("--against hung-task"));
     }
 
     @Test
