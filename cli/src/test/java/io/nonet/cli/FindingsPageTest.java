@@ -22,7 +22,7 @@ class FindingsPageTest {
 
             <!-- FindingsPageTest generates this page from FindingType. Change that table, not this file. -->
 
-            A finding is one thing that `nonet try` saw. Each has an id, which `--json` prints, and by which you can accept it.
+            A finding is one thing that `nonet try` saw. Each has an id, which `--json` prints. [The reference](reference/keys.md#an-accepted-finding) lists those that you can accept.
 
             | kind | what it means for the result |
             |---|---|

@@ -120,7 +120,7 @@ record FixOutput(
                 + toApply;
     }
 
-    /** The fields of the object {@code fix} that tell of the changes; {@code docs/fix.md} lists them. */
+    /** The fields of the object {@code fix} that tell of the changes; {@code docs/formats/try-result.md} lists them. */
     ObjectNode json(String job) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode changes = json.putArray("changes");

@@ -116,7 +116,7 @@ public enum FindingType {
                     + " and no replacement can start until they are back.",
             "No line of the job file helps. Let the clients retry for ever, with `consul_retry { attempts = 0 }`, `nomad_retry { attempts = 0 }`"
                     + " or `vault_retry { attempts = 0 }` in the block `client { template { \u2026 } }` of [their"
-                    + " configuration](configuration.md)."),
+                    + " configuration](topology.md#your-own-agent-configuration)."),
     CHANGED_PORT(
             Gravity.LASTING,
             Accept.YES,
@@ -228,7 +228,7 @@ public enum FindingType {
             Gravity.DOUBT,
             Accept.NO,
             "The job failed while a client had to pull an image, so the registry may be to blame.",
-            "Write the image's name into the job file, so that Nonet can [hand it to the clients](images.md)"
+            "Write the image's name into the job file, so that Nonet can [hand it to the clients](real-jobs.md#images)"
                     + " beforehand."),
     CONTROL_FAILED(
             Gravity.DOUBT,
@@ -389,7 +389,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "The clients give a template only so many retries when Consul, Nomad or Vault does not answer.",
-            "No line of the job file helps, but for removing the template. Set `attempts = 0` for its retries in [the configuration of the clients](configuration.md)."),
+            "No line of the job file helps, but for removing the template. Set `attempts = 0` for its retries in [the configuration of the clients](topology.md#your-own-agent-configuration)."),
     ONLY_INSTANCE(
             Gravity.CAUSE,
             Accept.NO,

@@ -205,7 +205,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
                     throw new JobFileException(
                             ("%s: %s has %s_mode, which clients of Nomad %s must allow\n  What to do: give them"
                                             + " the block plugin \"docker\" of your own clients, with allowed_modes { %3$s = [\"%s\"] };"
-                                            + " docs/configuration.md says how")
+                                            + " docs/topology.md says how")
                                     .formatted(
                                             file.name(),
                                             settings.origin().locate("task " + task.name()),
