@@ -122,6 +122,7 @@ public final class TopologyFile {
         // nonet try reads these.
         keys.put("defaults", yaml.anything());
         keys.put("jobs", yaml.anything());
+        keys.put("exclude", yaml.anything());
         yaml.document(yaml.mapping(keys));
         try {
             counts.forEach(Runnable::run);

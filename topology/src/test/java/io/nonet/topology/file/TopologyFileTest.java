@@ -170,8 +170,7 @@ class TopologyFileTest {
                 "staging                       | 1:1  | topology: expected a mapping of keys to values, found staging",
                 "---                           | 1:4  | topology: expected a mapping of keys to values, found nothing",
                 // more than a topology needs
-                "name: &a x                    | 1:7  | YAML: expected values without anchors and aliases, found one",
-                "name: *a                      | 1:7  | YAML: expected values without anchors and aliases, found one",
+                "name: *a                      | 1:7  | YAML: expected an alias of a value that has ended before it, found none with the anchor a",
                 "nomad-clients: !!int \"3\"    | 1:16 | YAML: expected values without tags, found the tag tag:yaml.org,2002:int",
                 "!x {}                         | 1:1  | YAML: expected values without tags, found the tag !x"
             })
@@ -198,7 +197,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks, defaults, jobs";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks, defaults, jobs, exclude";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",
@@ -207,7 +206,7 @@ class TopologyFileTest {
         assertRefused(
                 "Nomad_Clients: 3", "1:1", "topology: " + known + ", found Nomad_Clients; did you mean nomad-clients?");
         assertRefused("taste: sweet", "1:1", "topology: " + known + ", found taste");
-        assertRefused("<<: {name: x}", "1:1", "topology: " + known + ", found <<");
+        assertRefused("<<: {taste: x}", "1:6", "topology: " + known + ", found taste");
         assertRefused("? [name]\n: x", "1:3", "topology: " + known + ", found a list");
         assertRefused("~: x", "1:1", "topology: " + known + ", found ~");
         assertRefused("'': x", "1:1", "topology: " + known + ", found \"\" in quotes");

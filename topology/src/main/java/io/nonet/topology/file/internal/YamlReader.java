@@ -3,10 +3,12 @@ package io.nonet.topology.file.internal;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NearestWord;
 import io.nonet.topology.TopologyException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,8 +39,8 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 /**
  * Reads one YAML mapping strictly, from top to bottom, and gives each error its position.
  *
- * <p>It reads the parser's events without building a document, so that deeply nested or self-referencing texts cost no more than their
- * length.
+ * <p>It reads the parser's events without building a document, so that an error ends the reading. It follows aliases and merge keys.
+ * It passes over keys at the top that begin with {@code x-}, which only hold anchors.
  */
 public final class YamlReader {
     private static final String TOPOLOGY = "topology";
@@ -54,7 +56,7 @@ public final class YamlReader {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     private final Errors errors;
-    private final Iterator<Event> events;
+    private final Aliases events;
     /** The first event of each key's value, for errors that are found only later. */
     private final Map<String, Event> values = new HashMap<>();
 
@@ -73,8 +75,10 @@ public final class YamlReader {
                     Optional.empty(), YAML, "at most " + LONGEST_TEXT + " characters", String.valueOf(text.length()));
         }
         requirePrintable(text);
-        events = parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text)
-                .iterator();
+        events = new Aliases(
+                parse(text.contains("\t") && !parses(text) ? withoutSeparatingTabs(text) : text)
+                        .iterator(),
+                (at, broken) -> wrong(at.getStartMark(), broken));
     }
 
     private static Iterable<Event> parse(String text) {
@@ -162,9 +166,34 @@ public final class YamlReader {
             if (!(value instanceof MappingStartEvent)) {
                 throw wrong(value, path, expected, describe(value));
             }
-            Map<String, Event> seen = new HashMap<>();
-            for (Event next = next(); !(next instanceof MappingEndEvent); next = next()) {
-                String key = next instanceof ScalarEvent scalar ? scalar.getValue() : "";
+            readEntries(path, readers, new HashSet<>());
+        };
+    }
+
+    /** @param taken the keys that have a value already. A mapping's own come before merged ones, and earlier merges before later ones */
+    private void readEntries(String path, Function<String, Value> readers, Set<String> taken) {
+        Map<String, Event> seen = new HashMap<>();
+        List<Integer> merged = new ArrayList<>();
+        Value merge = (key, value) -> {
+            if (!(value instanceof MappingStartEvent)) {
+                throw wrong(value, key, "a mapping to merge", describe(value));
+            }
+            merged.add(events.position());
+            anything().read(key, value);
+        };
+        for (Event next = next(); !(next instanceof MappingEndEvent); next = next()) {
+            String key = next instanceof ScalarEvent scalar ? scalar.getValue() : "";
+            String name = path.equals(TOPOLOGY) ? key : path + "." + key;
+            Event first = seen.putIfAbsent(key, next);
+            if (first != null) {
+                throw wrong(
+                        next, path, "each key once", key + " again (first in line " + line(first.getStartMark()) + ")");
+            }
+            if (key.equals("<<")) {
+                oneOrList(merge, merge).read(name, next());
+            } else if (!taken.add(key) || name.startsWith("x-")) {
+                anything().read(name, next());
+            } else {
                 Value reader;
                 try {
                     reader = readers.apply(key);
@@ -174,18 +203,18 @@ public final class YamlReader {
                 if (!(next instanceof ScalarEvent)) {
                     throw wrong(next, path, "a name as the key", describe(next));
                 }
-                Event first = seen.putIfAbsent(key, next);
-                if (first != null) {
-                    String again = key + " again (first in line " + line(first.getStartMark()) + ")";
-                    throw wrong(next, path, "each key once", again);
-                }
-                String name = path.equals(TOPOLOGY) ? key : path + "." + key;
                 Event start = next();
                 values.put(name, start);
                 line = line(next.getStartMark());
                 read(reader, name, start);
             }
-        };
+        }
+        int end = events.position();
+        for (int start : merged) {
+            events.seek(start);
+            readEntries(path, readers, taken);
+        }
+        events.seek(end);
     }
 
     private void read(Value reader, String key, Event start) {
@@ -336,7 +365,7 @@ public final class YamlReader {
         }
     }
 
-    /** The next event. Refuses tags, anchors and aliases, because no key of a topology needs them. */
+    /** The next event. Refuses tags, because no key of a topology needs them. */
     private Event next() {
         try {
             Event event = events.next();
@@ -357,9 +386,7 @@ public final class YamlReader {
     }
 
     private void requirePlain(NodeEvent node) {
-        if (node.getAnchor().isPresent()) { // true for aliases, too
-            throw wrong(node, YAML, "values without anchors and aliases", "one");
-        }
+
         Optional<String> tag = node instanceof ScalarEvent scalar
                 ? scalar.getTag()
                 : node instanceof CollectionStartEvent collection ? collection.getTag() : Optional.empty();
