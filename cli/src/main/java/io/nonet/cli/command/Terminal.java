@@ -50,6 +50,9 @@ public final class Terminal {
             .filter(command -> command.matches("[\\w./+-]+"))
             .orElse(IN_CHECKOUT);
 
+    /** What GitHub's runner takes for a command: {@code ::name::} at the start of a line, and {@code ##[} anywhere. */
+    private static final Pattern RUNNER_COMMAND = Pattern.compile("(?m)(^\\h*+:):(?=.*::)|##(?=\\[)");
+
     private final PrintStream out;
     private final PrintStream err;
     private final boolean live;
@@ -117,7 +120,14 @@ public final class Terminal {
 
     /** Prints a line on standard output. Control characters are escaped, in a way that keeps JSON valid and its meaning. */
     public void print(String line) {
-        printRaw(VisibleText.ofLines(withStartedName(line)));
+        printRaw(harmless(withStartedName(line)));
+    }
+
+    /** A text that commands neither a terminal nor GitHub's runner. JSON keeps its meaning. */
+    public static String harmless(String untrusted) {
+        return RUNNER_COMMAND
+                .matcher(VisibleText.ofLines(untrusted))
+                .replaceAll(found -> found.group(1) == null ? "#\\\\u0023" : "$1\\\\u003a");
     }
 
     /** Prints a line on standard output unchanged: scripts for a shell, paths, logs. */
@@ -143,7 +153,7 @@ public final class Terminal {
     public synchronized void say(String line) {
         List<String> below = board;
         show(List.of());
-        err.println(VisibleText.ofLines(withStartedName(line)));
+        err.println(harmless(withStartedName(line)));
         show(below);
     }
 

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.Terminal;
 import io.nonet.observe.FileErrors;
-import io.nonet.observe.VisibleText;
 import io.nonet.pipeline.internal.Pipeline.Mending;
 import io.nonet.pipeline.internal.fix.FixedFiles;
 import io.nonet.pipeline.internal.fix.FixedFiles.Diff;
@@ -104,7 +104,7 @@ record FixRunner(CliContext context, Path folder, boolean writes, boolean isVerb
                     .put("interrupted", isInterrupted)
                     .setAll(output.json(jsonName.get()));
             // Terminal.print would change a ./nonet in the diff.
-            context.terminal().printRaw(VisibleText.ofLines(json.toPrettyString()));
+            context.terminal().printRaw(Terminal.harmless(json.toPrettyString()));
         } else if (!diff.files().isEmpty()) {
             say("");
             context.terminal().printExactly(diff.bytes().get());

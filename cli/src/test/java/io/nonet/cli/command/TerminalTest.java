@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Timer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TerminalTest {
     private static final String TITLE = "\u001b]0;x\u0007 \u202eb\n\tc";
@@ -34,5 +36,22 @@ class TerminalTest {
         Awaitility.await("said twice").until(() -> terminal.said().lines().count() >= 2);
         message.cancel();
         assertThat(terminal.said().lines()).containsOnly("still at it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "::error::x",
+                "a\n \t::stop-commands::x",
+                "a\r::error file=a::x",
+                "\u00a0::add-mask::x",
+                "a ##[error]x"
+            })
+    void noTextIsACommandOfGithubsRunner(String text) {
+        TestingTerminal streams = TestingTerminal.plain();
+
+        streams.terminal().print(text);
+
+        assertThat(streams.printed()).doesNotContainPattern("(?m)^\\h*::|##\\[").contains("x");
     }
 }
