@@ -112,7 +112,7 @@ class JobFileIT {
         assertThatThrownBy(() -> evaluate(cluster, "join(\"\", [for f in fileset(\".\", \"conf/*\") : file(f)])"))
                 .hasMessageContaining("reads more than 2000 files or 8 MB");
         assertThatThrownBy(() -> evaluate(cluster, "file(\"../" + folder.getFileName() + "/conf/1\")"))
-                .hasMessageContainingAll("no file exists at", "its own folder and below");
+                .hasMessageContainingAll("no file exists at", "within the repository");
     }
 
     /** The value of an expression in a job file in the folder. */

@@ -3,9 +3,12 @@ package io.nonet.scenarios.workload;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.vault.JobSecrets;
@@ -54,12 +57,21 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         List<String> madeUp = new ArrayList<>();
         List<String> notChecked = new ArrayList<>();
         String hcl = file.hcl();
+        Reading reading = file.reading();
         while (true) {
             try {
                 return new AdaptedJob(
-                        file, parser.apply(file.withText(hcl)), new Substitutes(false, madeUp, notChecked), unset);
+                        file,
+                        parser.apply(file.withText(hcl).withReading(reading)),
+                        new Substitutes(false, madeUp, notChecked),
+                        unset);
             } catch (JobFileException e) {
                 String error = e.reasonWithValues();
+                if (!reading.isHcl1() && isInHcl1(hcl, error)) {
+                    reading = reading.asHcl1();
+                    madeUp.add(MadeUp.HCL1);
+                    continue;
+                }
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
                         .filter(name -> !unset.contains(name))
                         .toList();
@@ -70,7 +82,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 String filled = VariablePlaceholders.fill(older, more);
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
-                        madeUp.add("the file " + path + ", which is not in the job file's folder");
+                        madeUp.add(MadeUp.file(path));
                         notChecked.add(
                                 "the file " + path + ", which was made up. Without it Nomad cannot parse the job");
                         filled = filled.replaceAll(
@@ -78,15 +90,25 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                     }
                 }
                 if (filled.equals(hcl)) {
-                    throw unset.isEmpty()
-                            ? e
-                            : new JobFileException(
-                                    Story.reason(e) + "\nThis is with placeholders. " + Obstacles.ofUnset(unset), e);
+                    // Nomad's advice to use its old parser would only hide the error.
+                    String reason = Story.reason(e).replaceFirst(".*-hcl1.*\\n", "");
+                    throw new JobFileException(
+                            unset.isEmpty()
+                                    ? reason
+                                    : reason + "\nThis is with placeholders. " + Obstacles.ofUnset(unset),
+                            e);
                 }
                 unset.addAll(more);
                 hcl = filled;
             }
         }
+    }
+
+    /** Nomad says if its old parser takes a file. That also takes a text with a wrong expression, by not evaluating it. */
+    private static boolean isInHcl1(String hcl, String error) {
+        return error.contains("-hcl1")
+                && !error.matches("(?is).*(function|undefined -?var).*")
+                && !hcl.matches("(?s).*\\$\\{(var\\.|local\\.|\\w+\\().*");
     }
 
     /** {@code nomad job inspect} also prints a job that was stopped. No cluster has a region whose name is no DNS label. Nomad forces no launch of a schedule that is off, or waits for a dispatch. */
@@ -140,11 +162,15 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     }
 
     private AdaptedJob withStandIns() {
+        List<String> mistakes = new FileMistakes(spec, model, false).inDrivers();
+        if (!mistakes.isEmpty()) {
+            throw refusal(mistakes).without(GivenValues.redaction(file));
+        }
         StandIns standIns =
                 new StandIns(spec, text -> !unset.isEmpty() && VariablePlaceholders.mayHaveMade(text, file.hcl()));
         AdaptedJob job = new AdaptedJob(file, standIns.spec, substitutes, List.of());
-        List<String> madeUp = new ArrayList<>(
-                unset.stream().map(name -> "the variable " + name).toList());
+        List<String> madeUp =
+                new ArrayList<>(unset.stream().map(MadeUp::variable).toList());
         madeUp.addAll(missingData());
         madeUp.addAll(standIns.changes);
         TemplateData data = job.model.templateData();

@@ -49,7 +49,8 @@ final class GivenValues {
                 .toList());
         registry.login()
                 .ifPresent(login -> values.addPasswords(DockerLogin.read(login).passwords()));
-        return values.texts();
+        return Stream.concat(values.texts().stream(), file.reading().secrets().get().stream())
+                .toList();
     }
 
     /** Its text; none if it cannot be read, or is more than Nomad takes. The dispatch says so. */

@@ -13,6 +13,7 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Topology;
@@ -40,6 +41,7 @@ import java.util.function.Supplier;
  * @param variables as given by {@code -var}
  * @param variableFiles as given by {@code -var-file}, in their order
  * @param needs what the job needs in the cluster
+ * @param reading how Nonet reads it; its type is not part of the API
  */
 public record JobFile(
         String name,
@@ -47,11 +49,10 @@ public record JobFile(
         Optional<Path> path,
         Map<String, String> variables,
         List<Path> variableFiles,
-        JobNeeds needs) {
+        JobNeeds needs,
+        Reading reading) {
     /** Nomad's name for job files that it gets over its API. */
     private static final String NAME_AT_NOMAD = "input.hcl";
-
-    private static final int LARGEST_STREAM = 8 << 20;
 
     public JobFile {
         requireNonNull(name, "name");
@@ -60,6 +61,16 @@ public record JobFile(
         variables = Map.copyOf(variables);
         variableFiles = List.copyOf(variableFiles);
         requireNonNull(needs, "needs");
+    }
+
+    public JobFile(
+            String name,
+            String hcl,
+            Optional<Path> path,
+            Map<String, String> variables,
+            List<Path> variableFiles,
+            JobNeeds needs) {
+        this(name, hcl, path, variables, variableFiles, needs, Reading.USUAL);
     }
 
     /** A job file without variables and functions that read files. */
@@ -74,10 +85,10 @@ public record JobFile(
     }
 
     /**
-     * Reads a user's job file. It may call {@code file()} and similar functions for files in its folder and below. Variables such as
+     * Reads a user's job file. It may call {@code file()} and similar functions for files in its Git repository, or else in the working folder or its own. Variables such as
      * {@code NOMAD_VAR_count=2} are taken from the environment.
      *
-     * @throws JobFileException if the file is missing, empty or binary, or is a pipe, which could not be read a second time
+     * @throws JobFileException if the file is missing, empty or binary, has more than 8 MB, or is a pipe, which could not be read a second time
      */
     public static JobFile read(Path file) {
         if (Files.isDirectory(file)) {
@@ -89,6 +100,7 @@ public record JobFile(
                             + " read only once; save it to a file first");
         }
         try {
+            ParserLimits.requireSize(file.toString(), Files.size(file));
             String hcl = TextDecoder.decode(Files.readAllBytes(file));
             if (hcl.isBlank()) {
                 throw new JobFileException(file + ": expected a job in HCL, found an empty file");
@@ -113,10 +125,8 @@ public record JobFile(
     public static JobFile read(String name, InputStream stream, Path folder) {
         try {
             // Java 17's own method of a file's stream seeks, which a pipe cannot.
-            byte[] bytes = new BufferedInputStream(stream).readNBytes(LARGEST_STREAM + 1);
-            if (bytes.length > LARGEST_STREAM) {
-                throw new JobFileException(name + ": expected a job of at most 8 MB, found more");
-            }
+            byte[] bytes = new BufferedInputStream(stream).readNBytes(ParserLimits.LARGEST + 1);
+            ParserLimits.requireSize(name, bytes.length);
             String hcl = TextDecoder.decode(bytes);
             if (hcl.isBlank()) {
                 throw new JobFileException(name + ": expected a job in HCL or JSON, found nothing");
@@ -139,7 +149,7 @@ public record JobFile(
     public JobFile withVariable(String variable, String value) {
         Map<String, String> more = new HashMap<>(variables);
         more.put(variable, value);
-        return new JobFile(name, hcl, path, more, variableFiles, needs);
+        return new JobFile(name, hcl, path, more, variableFiles, needs, reading);
     }
 
     /** A copy with a file of variables, as with {@code nomad job run -var-file}. */
@@ -147,13 +157,14 @@ public record JobFile(
         if (!Files.isRegularFile(file)) {
             throw new JobFileException(file + ": no such variable file");
         }
+        ParserLimits.requireDepth(file.toString(), ValuesFile.text(file));
         List<Path> more = new ArrayList<>(variableFiles);
         more.add(file.toAbsolutePath());
-        return new JobFile(name, hcl, path, variables, more, needs);
+        return new JobFile(name, hcl, path, variables, more, needs, reading);
     }
 
     JobFile withText(String text) {
-        return new JobFile(name, text, path, variables, variableFiles, needs);
+        return new JobFile(name, text, path, variables, variableFiles, needs, reading);
     }
 
     /** The same files, of which each accepts values for the variables of the others. Nomad still refuses one that no file has. */
@@ -161,8 +172,13 @@ public record JobFile(
         return SharedVariables.declare(files);
     }
 
+    /** Not part of the API. */
+    public JobFile withReading(Reading other) {
+        return new JobFile(name, hcl, path, variables, variableFiles, needs, other);
+    }
+
     public JobFile withNeeds(JobNeeds newNeeds) {
-        return new JobFile(name, hcl, path, variables, variableFiles, newNeeds);
+        return new JobFile(name, hcl, path, variables, variableFiles, newNeeds, reading);
     }
 
     /**
@@ -177,7 +193,8 @@ public record JobFile(
     public JobSpec parse(Cluster cluster) {
         cluster.timeline().keepSecret(GivenValues.toHide(this));
         Topology topology = cluster.topology();
-        boolean isTextAlone = path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !isJobInJson();
+        boolean isTextAlone =
+                path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !reading.isHcl1() && !isJobInJson();
         return isTextAlone
                 ? explained(topology, () -> parse(cluster.nomad()))
                 : parse(cluster.machine(topology.nomadServers().get(0)), topology);
@@ -193,6 +210,7 @@ public record JobFile(
     }
 
     private JobSpec explained(Topology topology, Supplier<JobSpec> parser) {
+        ParserLimits.requireDepth(name, hcl);
         JobSpec spec;
         try {
             spec = parser.get();
@@ -287,8 +305,10 @@ public record JobFile(
             return json != null && (json.has("Job") || json.has("ID"));
         } catch (JsonProcessingException e) {
             throw new JobFileException(
-                    name + ": expected a job in JSON, found a syntax error at line "
-                            + e.getLocation().getLineNr() + ": " + FileErrors.reason(e),
+                    name + ": expected a job in JSON, found a syntax error"
+                            + (e.getLocation() == null
+                                    ? ""
+                                    : " at line " + e.getLocation().getLineNr()) + ": " + FileErrors.reason(e),
                     e);
         }
     }

@@ -1,11 +1,11 @@
 package io.nonet.scenarios.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.observe.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of a job file, of which a machine gets only what the job file reads. For one use, by one thread.
+ * The files around a job file, of which a machine gets only what the job file reads. For one use, by one thread.
  *
  * <p>Only Nomad knows the paths, since a job file may compute them. Its errors do not name them all: {@code fileexists}, {@code fileset}
  * and {@code try} pass over a missing file. So Nomad runs under {@code strace}, and runs again with what it looked for, until it has
@@ -44,7 +44,10 @@ final class JobFolder {
     private static final byte[] EMPTY = {};
 
     private final String name;
+    private final FileScope scope;
     private final Path root;
+    private final Path working;
+    private final Path own;
     private final String target;
     /** What exists on the machine, perhaps empty. */
     private final Set<Path> created = new HashSet<>();
@@ -59,14 +62,19 @@ final class JobFolder {
     /**
      * @param name the job file's name in messages
      * @param jobFile absolute
-     * @param target the folder on the machine that has the job file, and in which Nomad runs
+     * @param working the folder in which Nomad runs. On the machine it has the job file
+     * @param target the root of the scope on the machine
      */
-    JobFolder(String name, Path jobFile, String target) {
+    JobFolder(String name, Path jobFile, FileScope scope, Path working, String target) {
         this.name = name;
-        this.root = requireNonNull(jobFile.getParent());
+        this.scope = scope;
+        this.root = scope.root();
+        this.working = working;
+        this.own = jobFile.normalize().resolveSibling("");
         this.target = target;
-        created.addAll(List.of(root, jobFile));
-        filled.add(jobFile);
+        Path copy = working.resolve(String.valueOf(jobFile.getFileName()));
+        created.addAll(List.of(root, working, copy));
+        filled.add(copy);
     }
 
     /** A path that Nomad looked for; it reads or lists those that it opens. */
@@ -85,7 +93,7 @@ final class JobFolder {
             boolean canTrace =
                     machine.exec(limit, join(strace, List.of("true"))).succeeded();
             if (!canTrace) {
-                addVisible(root);
+                addVisible(own);
                 send(machine);
             }
             while (true) {
@@ -142,7 +150,7 @@ final class JobFolder {
     private void addVisible(Path folder) throws IOException {
         for (Path entry : entries(folder)) {
             if (Files.isDirectory(entry) && !Files.isSymbolicLink(entry)) {
-                if (!String.valueOf(entry.getFileName()).startsWith(".") && !entry.equals(root.resolve("runs"))) {
+                if (!String.valueOf(entry.getFileName()).startsWith(".") && !entry.equals(own.resolve("runs"))) {
                     addVisible(entry);
                 }
             } else if (Files.isRegularFile(entry) && Files.isReadable(entry) && !addContent(entry)) {
@@ -171,13 +179,16 @@ final class JobFolder {
         return tooMuch.stream().findFirst();
     }
 
-    /** The path on this host for one on the machine; empty if it is outside the folder. */
+    /** The path on this host for one on the machine; empty if it is outside the scope. */
     private Optional<Path> find(String onMachine) {
         try {
             Path folder = Path.of(target);
-            return Optional.of(folder.resolve(onMachine).normalize())
+            return Optional.of(folder.resolve(root.relativize(working))
+                            .resolve(onMachine)
+                            .normalize())
                     .filter(path -> path.startsWith(folder))
-                    .map(path -> root.resolve(folder.relativize(path)));
+                    .map(path -> root.resolve(folder.relativize(path)))
+                    .filter(scope::contains);
         } catch (InvalidPathException e) {
             // This host's locale cannot spell the name. Nomad reports the file as missing.
             return Optional.empty();

@@ -2,7 +2,9 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.junit.Story;
 import io.nonet.topology.config.MachineFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +16,12 @@ import java.util.regex.Pattern;
 
 /** Runs Nomad's command on a machine, to read a job file. No agent is asked. The files are there only for that time, readable by root. */
 final class NomadCommand {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Unlike the time-out, this limit does not depend on how busy the host is. */
+    private static final int PROCESSOR_SECONDS = 8;
+
+    private static final int KILLED = 137;
 
     private final JobFile file;
     private final String fileName;
@@ -32,23 +39,46 @@ final class NomadCommand {
      * @throws JobFileException if the file is wrong
      */
     static String output(Machine machine, JobFile file) {
-        return new NomadCommand(file).run(machine);
+        List<String> named = ReadFiles.of(file.hcl());
+        if (file.path().isEmpty() || named.isEmpty()) {
+            return new NomadCommand(file).runAlone(machine);
+        }
+        Path path = file.path().get();
+        FileScope scope = file.reading().scopeOf(path);
+        List<JobFileException> refusals = new ArrayList<>();
+        for (Path working : scope.fitting(path, file.hcl())) {
+            try {
+                return new NomadCommand(file).runIn(machine, path, scope, working);
+            } catch (JobFileException e) {
+                refusals.add(e);
+                // Only Nomad can tell from where a computed path exists.
+                if (!named.contains(".") || JobFolder.missingIn(Story.reason(e)).isEmpty()) {
+                    throw e;
+                }
+            }
+        }
+        throw refusals.get(0);
     }
 
-    private String run(Machine machine) {
-        machine.write(machineFiles());
-        boolean readsFiles =
-                file.path().isPresent() && !ReadFiles.of(file.hcl()).isEmpty();
-        ExecResult result;
-        if (readsFiles) {
-            try {
-                result = new JobFolder(file.name(), file.path().get(), folder + "/job")
-                        .run(machine, TIMEOUT, List.of("sh", folder + "/run"));
-            } finally {
-                machine.exec(TIMEOUT, List.of("rm", "-rf", folder));
-            }
-        } else {
-            result = machine.exec(TIMEOUT, List.of("sh", "-c", "trap 'rm -rf $0' EXIT; sh $0/run", folder));
+    private String runAlone(Machine machine) {
+        machine.write(machineFiles(Path.of(folder, "job")));
+        return outputOf(machine.exec(TIMEOUT, List.of("sh", "-c", "trap 'rm -rf $0' EXIT; sh $0/run", folder)));
+    }
+
+    private String runIn(Machine machine, Path path, FileScope scope, Path working) {
+        machine.write(machineFiles(Path.of(folder, "job").resolve(scope.root().relativize(working))));
+        try {
+            return outputOf(new JobFolder(file.name(), path, scope, working, folder + "/job")
+                    .run(machine, TIMEOUT, List.of("sh", folder + "/run")));
+        } finally {
+            machine.exec(TIMEOUT, List.of("rm", "-rf", folder));
+        }
+    }
+
+    private String outputOf(ExecResult result) {
+        if (result.exitCode() == KILLED || result.stderr().contains("fatal error: stack overflow")) {
+            throw new JobFileException(file.name() + ": expected a file that Nomad parses with " + PROCESSOR_SECONDS
+                    + " s of processor time, found one that is too large, or nested too deeply");
         }
         if (!result.succeeded()) {
             throw new JobFileException(errorMessage(result));
@@ -56,22 +86,29 @@ final class NomadCommand {
         return result.stdout();
     }
 
-    private List<MachineFile> machineFiles() {
+    /** @param working the folder on the machine in which Nomad runs */
+    private List<MachineFile> machineFiles(Path working) {
         List<MachineFile> files = new ArrayList<>();
-        StringBuilder run = new StringBuilder("cd ").append(folder).append("/job || exit\n");
+        StringBuilder run = new StringBuilder(
+                "cd " + JobFile.quoted(working.toString()) + " || exit\nulimit -t " + PROCESSOR_SECONDS + "\n");
         file.environment()
                 .forEach((variable, value) -> run.append("export " + JobFile.quoted(variable + "=" + value) + "\n"));
-        files.add(new MachineFile(folder + "/job/" + fileName, file.hcl(), 0600));
+        files.add(new MachineFile(working + "/" + fileName, file.hcl(), 0600));
         run.append("exec nomad job run -output");
-        int number = 0;
-        for (Path values : file.variableFiles()) {
-            // Nomad tells HCL from JSON by the file's extension.
-            String copy = copyOf(number++);
-            files.add(new MachineFile(copy, ValuesFile.text(values), 0600));
-            run.append(" -var-file ").append(JobFile.quoted(copy));
+        if (file.reading().isHcl1()) {
+            // It has no variables.
+            run.append(" -hcl1 -hcl2-strict=false");
+        } else {
+            int number = 0;
+            for (Path values : file.variableFiles()) {
+                // Nomad tells HCL from JSON by the file's extension.
+                String copy = copyOf(number++);
+                files.add(new MachineFile(copy, ValuesFile.text(values), 0600));
+                run.append(" -var-file ").append(JobFile.quoted(copy));
+            }
+            file.variables()
+                    .forEach((variable, value) -> run.append(" -var ").append(JobFile.quoted(variable + "=" + value)));
         }
-        file.variables()
-                .forEach((variable, value) -> run.append(" -var ").append(JobFile.quoted(variable + "=" + value)));
         run.append(" -- ").append(JobFile.quoted(fileName)).append('\n');
         files.add(new MachineFile(folder + "/run", run.toString(), 0600));
         return files;
@@ -95,7 +132,7 @@ final class NomadCommand {
                 .matcher(message)
                 .replaceAll(Matcher.quoteReplacement(file.name() + ":"));
         String hint = message.contains("no file exists at")
-                ? "\nA job file can only read files in its own folder and below."
+                ? "\nPaths start at the working folder, or at the job file's, and stay within the repository."
                 : message.contains("Unset variable")
                         ? "\nSet it with --var NAME=VALUE, --var-file FILE or NOMAD_VAR_NAME."
                         : "";

@@ -1,19 +1,14 @@
 package io.nonet.scenarios.workload;
 
+import io.nonet.jobs.internal.outline.HclOutline;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lets several job files take the same values for their variables. */
 final class SharedVariables {
-    private static final Pattern VARIABLE = Pattern.compile("(?m)^\\s*variable\\s+\"?([\\w-]+)\"?\\s*\\{");
-    private static final Pattern VARIABLES = Pattern.compile("(?ms)^variables\\s*\\{(.*?)^}");
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^\\s*([\\w-]+)\\s*=");
-
     private SharedVariables() {}
 
     static List<JobFile> declare(List<JobFile> files) {
@@ -26,10 +21,7 @@ final class SharedVariables {
     }
 
     private static Stream<String> variables(JobFile file) {
-        Stream<MatchResult> inBlocks = VARIABLES.matcher(file.hcl()).results().flatMap(block -> ASSIGNMENT
-                .matcher(block.group(1))
-                .results());
-        return Stream.concat(VARIABLE.matcher(file.hcl()).results(), inBlocks).map(found -> found.group(1));
+        return HclOutline.variables(file.hcl()).stream();
     }
 
     private static JobFile declaring(Set<String> names, JobFile file) {

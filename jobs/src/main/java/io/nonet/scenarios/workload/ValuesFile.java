@@ -154,6 +154,7 @@ final class ValuesFile {
     /** @throws JobFileException if the file cannot be read */
     static String text(Path file) {
         try {
+            ParserLimits.requireSize(file.toString(), Files.size(file));
             return TextDecoder.decode(Files.readAllBytes(file));
         } catch (IOException e) {
             throw new JobFileException("Cannot read " + file + ": " + FileErrors.reason(e), e);

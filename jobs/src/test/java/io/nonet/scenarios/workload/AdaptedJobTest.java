@@ -1,6 +1,7 @@
 package io.nonet.scenarios.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
@@ -125,11 +126,10 @@ class AdaptedJobTest {
 
     @Test
     void aTaskThatNamesNoImageGetsNoStandIn() {
-        assertThat(adapted(JobNeeds.NONE.withStandIns(), "'Tasks': [{'Driver': 'docker', 'Config': {'imagee': 'a'}}]")
-                        .spec()
-                        .json()
-                        .findValues("image"))
-                .isEmpty();
+        assertThatThrownBy(() -> adapted(
+                        JobNeeds.NONE.withStandIns(), "'Tasks': [{'Driver': 'docker', 'Config': {'imagee': 'a'}}]"))
+                .isInstanceOf(JobFileException.class)
+                .hasMessageContaining("imagee");
     }
 
     @Test

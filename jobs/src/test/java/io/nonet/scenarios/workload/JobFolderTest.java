@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.testing.PartialMachine;
+import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.io.IOException;
@@ -27,7 +28,8 @@ class JobFolderTest {
         Files.writeString(runs.resolve("my.conf"), "in runs");
         WithoutTracing machine = new WithoutTracing(new NodeSpec("server", Role.NOMAD_SERVER), new StringBuilder());
 
-        ExecResult result = new JobFolder("job", folder.resolve("job.nomad"), "/run/x")
+        ExecResult result = new JobFolder(
+                        "job", folder.resolve("job.nomad"), new FileScope(folder, List.of(folder)), folder, "/run/x")
                 .run(machine, Duration.ofSeconds(1), List.of("nomad"));
 
         assertThat(result.succeeded()).isTrue();

@@ -1,6 +1,7 @@
 package io.nonet.scenarios.trial;
 
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.Placement;
 import io.nonet.junit.Story;
@@ -63,6 +64,7 @@ public record DryRun(
         FittedCluster cluster = fit.apply(List.of(job));
         List<String> missing = new ArrayList<>(cluster.unmet());
         missing.addAll(job.missingData());
+        missing.addAll(FileMistakes.of(job.spec(), model, cluster.topology()));
         job.invalidity(machine, cluster.topology())
                 .ifPresent(reason -> missing.add("Nomad calls the job invalid: " + reason));
         if (model.groups().stream().allMatch(group -> group.count() == 0)) {

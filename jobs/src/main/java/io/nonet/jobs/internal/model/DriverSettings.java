@@ -36,6 +36,11 @@ public record DriverSettings(
         namespaceModes = Collections.unmodifiableMap(new LinkedHashMap<>(namespaceModes));
     }
 
+    /** As from a variable whose default is empty. */
+    public boolean hasEmptyImage() {
+        return image.filter(String::isBlank).isPresent();
+    }
+
     /** For the image's registry. */
     public record Login(String user, String password) {
         /** Whether only the running task knows a part, as one from a template. */

@@ -14,6 +14,12 @@ public final class Mounts {
         return path.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
     }
 
+    /** A path from a task's own folder, in one spelling. */
+    public static String inTask(String path) {
+        return normalize(path.replace("${NOMAD_TASK_DIR}", "local").replace("${NOMAD_SECRETS_DIR}", "secrets"))
+                .replaceFirst("^(\\.?/)+", "");
+    }
+
     /** Where a volume or a bound path is on the clients, if Nonet makes it. */
     public static String folder(String name, boolean isShared) {
         return (isShared ? HostVolume.SHARED : OWN_VOLUMES) + "/"

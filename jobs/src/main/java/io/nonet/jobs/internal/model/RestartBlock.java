@@ -29,6 +29,11 @@ public record RestartBlock(int attempts, Duration interval, Duration delay, bool
         return toUseUp().compareTo(interval) < 0;
     }
 
+    /** Whether it then waits for an hour or more. Nomad does not replace it meanwhile, since it has not failed. */
+    public boolean pausesForHours() {
+        return !fails && canBeUsedUp() && interval.toHours() > 0;
+    }
+
     /** How long that takes at most. */
     public Duration toUseUp() {
         return longestDelay().multipliedBy(attempts);

@@ -24,6 +24,7 @@ public final class HclOutline {
     private final Deque<Part> blocks = new ArrayDeque<>(List.of(new Part("", "", 0, false)));
     private int at;
     private int line = 1;
+    private int deepest;
 
     /**
      * A block or an attribute.
@@ -39,6 +40,18 @@ public final class HclOutline {
     /** The entries of a text, in their order. A block that {@code dynamic} makes counts like one that is written out. */
     public static List<Entry> of(String text) {
         return List.copyOf(read(text).entries);
+    }
+
+    /** The names of the variables that a job file declares. */
+    public static List<String> variables(String text) {
+        Part file = tree(text);
+        return Stream.concat(
+                        file.named("variable").stream().map(Part::literal),
+                        file.named("variables").stream()
+                                .flatMap(block -> block.parts().stream())
+                                .map(Part::name))
+                .filter(NAME.asMatchPredicate())
+                .toList();
     }
 
     /** The whole text, as a block without a name. */
@@ -60,6 +73,13 @@ public final class HclOutline {
         outline.at = from;
         outline.skipUntil(characters);
         return outline.at;
+    }
+
+    /** The most brackets and quotation marks that are open at once. */
+    public static int depth(String text) {
+        HclOutline outline = new HclOutline(text);
+        outline.skipUntil("");
+        return outline.deepest;
     }
 
     private void next() {
@@ -112,6 +132,7 @@ public final class HclOutline {
         // The open brackets and quotation marks. A text can contain expressions, and these texts again.
         Deque<Character> open = new ArrayDeque<>();
         while (at < text.length() && (!open.isEmpty() || ends.indexOf(text.charAt(at)) < 0)) {
+            deepest = Math.max(deepest, open.size());
             if (!open.isEmpty() && open.element() == '"') {
                 skipInText(open);
             } else if (!skipComment() && !skipHeredoc()) {
@@ -156,6 +177,9 @@ public final class HclOutline {
     }
 
     private boolean skipHeredoc() {
+        if (!startsWith("<<")) {
+            return false;
+        }
         Matcher start = here(HEREDOC);
         if (!start.lookingAt()) {
             return false;

@@ -11,7 +11,7 @@ public final class ReadFiles {
 
     private ReadFiles() {}
 
-    /** The files and folders that a text may read, from its own folder. A path that is computed is that whole folder: a dot. */
+    /** The files and folders that a text may read, as it names them. A path that is computed is a dot. */
     public static List<String> of(String hcl) {
         return CALL.matcher(hcl)
                 .results()

@@ -25,7 +25,7 @@ final class StandInFiles {
     /** @param bound the paths that its stand-in binds */
     void provide(List<String> bound, Consumer<String> madeUp) {
         for (TemplateBlock template : task.templates()) {
-            taken.add(inTask(template.destination()) + "/");
+            taken.add(Mounts.inTask(template.destination()) + "/");
             if (template.isInFile()) {
                 madeUp.accept("the template " + template.sourcePath().get());
                 editor.at(template.origin())
@@ -49,26 +49,21 @@ final class StandInFiles {
         bound.stream()
                 .filter(source -> !source.startsWith("/")
                         && !source.contains("..")
-                        && !inTask(source).matches("|\\.|local|secrets|tmp|.*\\$\\{.*"))
+                        && !Mounts.inTask(source).matches("|\\.|local|secrets|tmp|.*\\$\\{.*"))
                 .forEach(this::add);
     }
 
     /** Adds a file, unless a template is in its way. */
     private void add(String path) {
-        String wanted = inTask(path) + "/";
+        String wanted = Mounts.inTask(path) + "/";
         if (taken.stream().noneMatch(other -> other.startsWith(wanted) || wanted.startsWith(other))) {
             taken.add(wanted);
             editor.at(task.origin())
                     .withArrayProperty("Templates")
                     .addObject()
-                    .put("DestPath", inTask(path))
+                    .put("DestPath", Mounts.inTask(path))
                     .put("EmbeddedTmpl", TemplateData.PLACEHOLDER + "\n")
                     .put("ChangeMode", "noop");
         }
-    }
-
-    private static String inTask(String path) {
-        return Mounts.normalize(path.replace("${NOMAD_TASK_DIR}", "local").replace("${NOMAD_SECRETS_DIR}", "secrets"))
-                .replaceFirst("^(\\.?/)+", "");
     }
 }

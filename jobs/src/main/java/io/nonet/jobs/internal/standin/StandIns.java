@@ -7,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.DriverSettings;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -18,6 +19,7 @@ import io.nonet.jobs.internal.template.GoTemplate;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +63,9 @@ public final class StandIns {
 
     /** The pointers of the tasks that get a stand-in. */
     private final Set<String> replaced = new HashSet<>();
+
+    /** By the same pointers. A stand-in keeps them, so that its driver tells whether they exist. */
+    private final Map<String, List<String>> unknownOptions = new HashMap<>();
 
     private int computedPaths;
 
@@ -128,6 +133,9 @@ public final class StandIns {
         // Nomad says what is wrong with a task that names nothing to run.
         group.tasks().stream().filter(StandIns::namesAProgram).forEach(task -> {
             replaced.add(task.origin().pointer());
+            if (task.settings().get().hasEmptyImage()) {
+                words.add(MadeUp.image(task));
+            }
             chooseDriver(task, what -> words.add("task " + task.name() + ": " + what));
         });
         return words;
@@ -195,6 +203,8 @@ public final class StandIns {
         if (!driver.equals(own)) {
             change.accept("the driver " + driver + " in place of " + own);
             editor.at(task.origin()).put("Driver", driver);
+        } else {
+            unknownOptions.put(task.origin().pointer(), FileMistakes.unknownOptions(task));
         }
         if (task.settings().get().usesHostNetwork()) {
             settingsOf(task).put("network_mode", "host");
@@ -240,10 +250,13 @@ public final class StandIns {
         editor.at(task.origin())
                 .withObjectProperty("Meta")
                 .put(TaskBlock.STANDS_IN_FOR, Integer.toHexString(settings.hashCode()));
+        List<String> kept =
+                new ArrayList<>(unknownOptions.getOrDefault(task.origin().pointer(), List.of()));
         if (task.driver().equals("docker")) {
-            settings.retain(KEPT_SETTINGS).put("image", IMAGE);
+            kept.addAll(KEPT_SETTINGS);
+            settings.retain(kept).put("image", IMAGE);
         } else {
-            settings.removeAll();
+            settings.retain(kept);
         }
         settings.put("command", lasts(task) ? PROGRAM : SUCCEEDS);
         ArrayNode arguments = settings.putArray("args").add(stopSignals(task));

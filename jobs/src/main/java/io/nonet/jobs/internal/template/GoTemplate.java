@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The text of a task's template, in Go's language with the functions of consul-template. Of a wrong text it knows what can be read. */
 public final class GoTemplate {
     private final String text;
+    private final Lexer.Lexed lexed;
     final List<CallSite> sites;
     final Map<String, String> otherFields;
     private final Set<String> environmentNames;
@@ -25,8 +26,13 @@ public final class GoTemplate {
     private final Function<String, GoTemplate> reader;
 
     private GoTemplate(
-            String text, TemplateWalk walk, Optional<EnvironmentLines> lines, Function<String, GoTemplate> reader) {
+            String text,
+            Lexer.Lexed lexed,
+            TemplateWalk walk,
+            Optional<EnvironmentLines> lines,
+            Function<String, GoTemplate> reader) {
         this.text = text;
+        this.lexed = lexed;
         this.lines = lines;
         this.reader = reader;
         this.sites = walk.calls;
@@ -50,7 +56,7 @@ public final class GoTemplate {
                 lexed.actions(),
                 action -> lines.filter(some -> some.mayBeginVariable(action)).isPresent(),
                 environment);
-        return new GoTemplate(text, walk, lines, other -> read(other, left, right, isEnvironment, environment));
+        return new GoTemplate(text, lexed, walk, lines, other -> read(other, left, right, isEnvironment, environment));
     }
 
     /**
@@ -65,6 +71,10 @@ public final class GoTemplate {
 
     public String text() {
         return text;
+    }
+
+    public TemplateSyntax syntax() {
+        return new TemplateSyntax(text, lexed);
     }
 
     /** In their order; each after those in its arguments. */

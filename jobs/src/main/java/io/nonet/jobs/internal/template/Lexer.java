@@ -3,6 +3,7 @@ package io.nonet.jobs.internal.template;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,22 +29,26 @@ final class Lexer {
      *
      * @param actions the tokens of each action that has some, without comments and trim markers
      * @param inActions the places of all characters that are not printed as they are, with the delimiters
+     * @param unclosed where an action begins that has no end
      */
-    record Lexed(List<List<Token>> actions, BitSet inActions) {}
+    record Lexed(List<List<Token>> actions, BitSet inActions, OptionalInt unclosed) {}
 
     static Lexed read(String text, String left, String right) {
         Lexer lexer = new Lexer(text);
         List<List<Token>> actions = new ArrayList<>();
         BitSet inActions = new BitSet();
+        OptionalInt unclosed = OptionalInt.empty();
         while (lexer.skipPast(left)) {
             int start = lexer.at - left.length();
             List<Token> tokens = lexer.tokensUntil(right);
-            if (lexer.skipPast(right) && !tokens.isEmpty()) {
+            if (!lexer.skipPast(right)) {
+                unclosed = OptionalInt.of(start);
+            } else if (!tokens.isEmpty()) {
                 actions.add(tokens);
             }
             inActions.set(start, lexer.at);
         }
-        return new Lexed(actions, inActions);
+        return new Lexed(actions, inActions, unclosed);
     }
 
     private List<Token> tokensUntil(String right) {

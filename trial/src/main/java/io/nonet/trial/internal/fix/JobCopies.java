@@ -38,7 +38,14 @@ record JobCopies(TrialRequest request, List<AdaptedJob> jobs, Map<Integer, Strin
                     .merge(file.hcl(), change.advice().lines());
             files.set(
                     change.file(),
-                    new JobFile(file.name(), text, file.path(), file.variables(), file.variableFiles(), file.needs()));
+                    new JobFile(
+                            file.name(),
+                            text,
+                            file.path(),
+                            file.variables(),
+                            file.variableFiles(),
+                            file.needs(),
+                            file.reading()));
         }
         return files;
     }

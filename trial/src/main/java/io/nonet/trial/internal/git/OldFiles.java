@@ -58,7 +58,16 @@ public final class OldFiles implements AutoCloseable {
             variables.add(revision.copy(given, false).orElse(given));
         }
         return new JobFile(
-                name + ":" + path.getFileName(), old.hcl(), old.path(), file.variables(), variables, file.needs());
+                name + ":" + path.getFileName(),
+                old.hcl(),
+                old.path(),
+                file.variables(),
+                variables,
+                file.needs(),
+                file.reading()
+                        .in(file.reading()
+                                .scopeOf(path)
+                                .in(revision.rootOf(old.path().orElseThrow()))));
     }
 
     @Override

@@ -50,9 +50,9 @@ final class Revision {
     /**
      * Copies a file. Empty if the revision does not have it.
      *
-     * @param withFolder whether to copy all that is beside and below it, too
+     * @param withAll whether to copy the rest of the repository, too
      */
-    Optional<Path> copy(Path file, boolean withFolder) throws IOException {
+    Optional<Path> copy(Path file, boolean withAll) throws IOException {
         Path folder = folderOf(file);
         String fileName = String.valueOf(file.toRealPath().getFileName());
         if (!git(folder, "cat-file", "-e", "--end-of-options", name + ":./" + fileName)
@@ -63,8 +63,14 @@ final class Revision {
         // Git takes the name of a file from the current folder, and writes it by its path in the repository.
         String inRepository = require(git(folder, "rev-parse", "--show-prefix"));
         require(git(folder, "read-tree", "--no-sparse-checkout", "--end-of-options", name));
-        require(git(folder, "checkout-index", "--prefix=" + target + "/", withFolder ? "--all" : "./" + fileName));
+        Path from = withAll ? folder.resolve(require(git(folder, "rev-parse", "--show-cdup"))) : folder;
+        require(git(from, "checkout-index", "--prefix=" + target + "/", withAll ? "--all" : "./" + fileName));
         return Optional.of(target.resolve(inRepository).resolve(fileName));
+    }
+
+    /** The root of the repository for a result of {@link #copy}. */
+    Path rootOf(Path copy) {
+        return copies.resolve(copies.relativize(copy).getName(0));
     }
 
     private static Path folderOf(Path file) throws IOException {

@@ -1,0 +1,102 @@
+package io.nonet.jobs.internal.mistakes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.GoTemplate;
+import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.jobs.internal.template.TemplateSyntax;
+import io.nonet.observe.VisibleText;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Topology;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.VersionRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what keeps a job from ever starting, although Nomad accepts it. Each text begins with its line. */
+public final class FileMistakes {
+    private final JsonNode json;
+    private final JobModel job;
+    private final boolean knowsAllNames;
+
+    /** @param knowsAllNames false if the job may be for a newer Nomad than Nonet knows; then only slips of known names count */
+    public FileMistakes(JobSpec spec, JobModel job, boolean knowsAllNames) {
+        this.json = spec.json();
+        this.job = job;
+        this.knowsAllNames = knowsAllNames;
+    }
+
+    /** All of a job on a cluster of this topology. */
+    public static List<String> of(JobSpec spec, JobModel job, Topology topology) {
+        boolean areKnown = topology.allVersions().stream()
+                .allMatch(versions -> new VersionRange(">= " + versions.nomad().replaceFirst("[-+].*", ""))
+                        .contains(VersionFacts.newestRead(Agent.NOMAD)));
+        return new FileMistakes(spec, job, areKnown).all();
+    }
+
+    /** The options in a task's {@code config} that its driver is not known to have. */
+    public static List<String> unknownOptions(TaskBlock task) {
+        DriverOptions options = DriverOptions.of(task.driver());
+        return task.settings().get().names().stream()
+                .filter(name -> options.isComplete() && !options.types().containsKey(name))
+                .toList();
+    }
+
+    List<String> all() {
+        List<String> found = new ArrayList<>(inDrivers());
+        for (GroupBlock group : job.groups()) {
+            found.addAll(new PortLabels(group).inServices());
+            group.tasks().stream()
+                    .filter(task -> task.settings().get().hasEmptyImage())
+                    .forEach(task -> found.add(task.origin().locate("task " + task.name() + " has an empty image")));
+            for (TemplateBlock template : group.templates()) {
+                inText(template.content().get())
+                        .ifPresent(mistake -> found.add(template.origin()
+                                .locate("the template for " + template.destination() + " " + mistake)));
+            }
+        }
+        return found;
+    }
+
+    /** Those in the drivers of tasks and in their settings, which stand-ins replace. */
+    public List<String> inDrivers() {
+        List<String> found = new ArrayList<>();
+        for (GroupBlock group : job.groups()) {
+            PortLabels ports = new PortLabels(group);
+            for (TaskBlock task : group.tasks()) {
+                String driver = "the driver \"" + VisibleText.of(task.driver()) + "\" of task " + task.name() + " ";
+                if (Typos.meant(task.driver(), DriverOptions.DRIVERS).isPresent()
+                        || !task.driver().matches("[\\w.-]*")) {
+                    found.add(task.origin()
+                            .locate(driver + "does not exist"
+                                    + Typos.suggestion(task.driver(), DriverOptions.DRIVERS)));
+                }
+                Origin block = task.settings().get().origin();
+                JsonNode config = json.at(block.pointer());
+                Stream.concat(
+                                DriverOptions.of(task.driver()).mistakesIn(config, knowsAllNames).stream(),
+                                ports.in(task, config).stream())
+                        .forEach(mistake -> found.add(block.locate(driver + mistake)));
+            }
+        }
+        return found;
+    }
+
+    private Optional<String> inText(GoTemplate template) {
+        TemplateSyntax syntax = template.syntax();
+        return syntax.error().or(() -> syntax.unknownFunctions().stream()
+                .filter(name -> !name.equals(TemplateData.PLACEHOLDER))
+                .filter(name -> knowsAllNames
+                        || Typos.meant(name, TemplateSyntax.FUNCTIONS).isPresent())
+                .findFirst()
+                .map(name -> "calls the function " + name + ", which does not exist"
+                        + Typos.suggestion(name, TemplateSyntax.FUNCTIONS)));
+    }
+}

@@ -1,0 +1,33 @@
+package io.nonet.jobs.internal.outline;
+
+import io.nonet.jobs.internal.values.Hidden;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a job file is read, besides its own values.
+ *
+ * @param scope empty for the one that follows from the working folder of this process
+ * @param isHcl1 whether Nomad's old parser reads it
+ * @param secrets more texts to hide: a job may have the secrets of others, from a file or from a command that renders it
+ */
+public record Reading(Optional<FileScope> scope, boolean isHcl1, Hidden<List<String>> secrets) {
+    public static final Reading USUAL = new Reading(Optional.empty(), false, Hidden.of(List.of()));
+
+    public FileScope scopeOf(Path jobFile) {
+        return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));
+    }
+
+    public Reading in(FileScope other) {
+        return new Reading(Optional.of(other), isHcl1, secrets);
+    }
+
+    public Reading asHcl1() {
+        return new Reading(scope, true, secrets);
+    }
+
+    public Reading hiding(List<String> texts) {
+        return new Reading(scope, isHcl1, Hidden.of(texts));
+    }
+}

@@ -1,0 +1,26 @@
+package io.nonet.scenarios.workload;
+
+import io.nonet.jobs.internal.outline.HclOutline;
+
+/** Refuses files on which a parser would spend minutes, or all its memory. */
+final class ParserLimits {
+    static final int LARGEST = 8 << 20;
+    private static final int DEEPEST = 100;
+
+    private ParserLimits() {}
+
+    static void requireSize(String file, long bytes) {
+        if (bytes > LARGEST) {
+            throw new JobFileException(
+                    file + ": expected at most 8 MB, found more. Put large data in a host volume or an artifact.");
+        }
+    }
+
+    /** For HCL and JSON. */
+    static void requireDepth(String file, String text) {
+        if (HclOutline.depth(text) > DEEPEST) {
+            throw new JobFileException(
+                    file + ": expected blocks and lists that are nested at most " + DEEPEST + " deep, found more");
+        }
+    }
+}

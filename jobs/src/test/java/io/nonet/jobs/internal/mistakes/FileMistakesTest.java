@@ -1,0 +1,115 @@
+package io.nonet.jobs.internal.mistakes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.standin.StandIns;
+import io.nonet.jobs.testing.TestingJob;
+import io.nonet.topology.JobSetting;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FileMistakesTest {
+    private static final String NETWORK =
+            "'Networks':[{'Mode':'%s','DynamicPorts':[{'Label':'http'},{'Label':'my-api'}]}]";
+
+    /** The last column is the word that the only mistake names. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            docker   | 'image':'a','ports':['http'],'privileged':'true','shm_size':'64'   |
+            dokcer   | 'image':'a'                                                        | dokcer
+            Docker   | 'image':'a'                                                        | Docker
+            raw-exec | 'command':'a'                                                      | raw-exec
+            exec2    | 'command':'a'                                                      |
+            lxc      | 'anything':'a'                                                     |
+            docker   | 'imgae':'a'                                                        | imgae
+            docker   | 'image':''                                                         | image
+            docker   | 'image':'a','port':['http']                                        | port
+            docker   | 'image':'a','restart':'always'                                     | restart
+            docker   | 'image':'a','args':'-v'                                            | args
+            docker   | 'image':'a','command':['sh']                                       | command
+            docker   | 'image':'a','init':'yes'                                           | init
+            docker   | 'image':'a','mounts':[{'target':'/a','read_only':true}]            | read_only
+            docker   | 'image':'a','logging':[{'config':[{'any':'x'}]}],'labels':{'a':1}  |
+            podman   | 'image':'a','userns':'auto'                                        |
+            podman   | 'image':'a','volume':['a:b']                                       | volume
+            docker   | 'image':'a','ports':['htp']                                        | htp
+            docker   | 'image':'a','ports':['8080']                                       | 8080
+            exec     | 'command':'a','args':['${NOMAD_PORT_www}']                         | www
+            exec     | 'command':'a','args':['${NOMAD_ADDR_my_api}','$${NOMAD_PORT_www}'] |
+            """)
+    void findsWhatADriverRefuses(String driver, String config, @Nullable String word) {
+        assertNames(word, mistakes(NETWORK.formatted("") + task(driver, config), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'PortLabel':'http','Checks':[{'Type':'tcp','PortLabel':'my-api'}] |
+            'PortLabel':'9000'                                                |
+            'PortLabel':'connect-proxy-web'                                   |
+            'PortLabel':'htp'                                                 | htp
+            'PortLabel':'http','Checks':[{'Type':'tcp','PortLabel':'admin'}]  | admin
+            """)
+    void findsThePortsThatAServiceLacks(String service, @Nullable String word) {
+        // In a bridge nobody looks at this list of ports.
+        String task = task("docker", "'image':'a','ports':['ignored']");
+
+        assertNames(
+                word,
+                mistakes(NETWORK.formatted("bridge") + ",'Services':[{'Name':'web'," + service + "}]" + task, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"future_option, futureFunction, 0", "imgae, keyOrDefualt, 2"})
+    void forANewerNomadOnlySlipsCount(String option, String function, int found) {
+        String group =
+                "'Tasks':[{'Driver':'docker','Config':{'image':'a','%s':1},'Templates':[{'EmbeddedTmpl':'{{ %s }}'}]}]"
+                        .formatted(option, function);
+
+        assertThat(mistakes(group, true)).hasSize(2);
+        assertThat(mistakes(group, false)).hasSize(found);
+    }
+
+    @Test
+    void knowsEachOptionThatTheTableOfVersionsHas() {
+        assertThat(JobSetting.ALL)
+                .filteredOn(setting -> setting.kind() == JobSetting.Kind.OPTION)
+                .isNotEmpty()
+                .allSatisfy(setting -> {
+                    String[] parts = setting.name().split("\\.", -1);
+                    assertThat(DriverOptions.of(parts[0]).types()).containsKey(parts[1]);
+                });
+    }
+
+    @Test
+    void aStandInKeepsAnUnknownOptionForItsDriverToJudge() {
+        JobSpec job = TestingJob.job("{'Name':'g'" + task("docker", "'image':'a','restart':'always','tty':true") + "}");
+
+        assertThat(JobModel.of(new StandIns(job).spec)
+                        .tasks()
+                        .get(0)
+                        .settings()
+                        .get()
+                        .names())
+                .contains("restart")
+                .doesNotContain("tty");
+    }
+
+    private static String task(String driver, String config) {
+        return ",'Tasks':[{'Name':'t','Driver':'" + driver + "','Config':{" + config + "}}]";
+    }
+
+    private static List<String> mistakes(String group, boolean knowsAllNames) {
+        JobSpec job = TestingJob.job("{'Name':'g'," + group + "}");
+        return new FileMistakes(job, JobModel.of(job), knowsAllNames).all();
+    }
+
+    private static void assertNames(@Nullable String word, List<String> mistakes) {
+        assertThat(mistakes).hasSize(word == null ? 0 : 1).allSatisfy(mistake -> assertThat(mistake)
+                .contains(word));
+    }
+}
