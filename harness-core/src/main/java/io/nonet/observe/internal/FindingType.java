@@ -72,8 +72,8 @@ public enum FindingType {
     GIVEN_UP(
             Gravity.LASTING,
             Accept.YES,
-            "A task that fails again and again uses up its attempts, and Nomad then neither restarts nor replaces it. It stays away when the reason for its failures is long gone.",
-            "In a service job, set `unlimited = true` in `reschedule`. In a system job, set `mode = \"delay\"` in `restart`."),
+            "A task that fails again and again uses up its attempts, and Nomad then neither restarts nor replaces it, or only after hours. It stays away when the reason for its failures is long gone.",
+            "In a service job, set `unlimited = true` in `reschedule`. In a system job, set `mode = \"delay\"` in `restart`. With that mode, keep the `interval` short."),
     NOT_REPLACED(
             Gravity.LASTING,
             Accept.YES,
@@ -159,6 +159,11 @@ public enum FindingType {
             "The job's `render` command in `nonet.yaml` failed. The text has its output.",
             "Run the command yourself, with the path of the template in `NONET_FILE`, and check that its program"
                     + " is installed where Nonet runs."),
+    REGRESSION(
+            Gravity.LASTING,
+            Accept.YES,
+            "Since your change the job lacks something, such as a file, a value or a port. Nonet could run it all the same, and your cluster may not.",
+            "Correct the name, or give the job what it lacks. See [what is not made up](repository.md#what-is-not-made-up)."),
     NOT_STARTED(
             Gravity.LASTING,
             Accept.YES,
@@ -236,6 +241,11 @@ public enum FindingType {
             "The job failed on a version of Consul or Nomad that Nonet was never tested with, and a sound job of"
                     + " Nonet's own did not pass either.",
             "Run `nonet selftest` with that version, or try the job on the default versions."),
+    CHANGE_NOT_CHECKED(
+            Gravity.DOUBT,
+            Accept.NO,
+            "The job has changed, but the run has not checked it: it was not rendered, or an accepted finding ended it early.",
+            "Add `--render` to a dry run, or mend what was accepted. Or [exclude](repository.md#exclude-files) the file, with a reason."),
     UNSUPPORTED(
             Gravity.DOUBT,
             Accept.YES,
@@ -281,7 +291,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "A template lists the addresses of a service, and the task went on using the old ones.",
-            "Replace `change_mode = \"noop\"`. With `\"signal\"`, check that the program reloads on that signal."),
+            "Put the template into a task that keeps running, mount its folder and not its file, and replace `change_mode = \"noop\"`. With `\"signal\"`, check that the program reloads on that signal."),
     EARLY_CHECK(
             Gravity.CAUSE,
             Accept.NO,
@@ -359,6 +369,11 @@ public enum FindingType {
             Accept.NO,
             "The signal by which a template tells its task of a change has ended the task.",
             "If a shell starts the program, let it do so with `exec`. Else use the `change_signal` on which the program reloads."),
+    CHANGE_SCRIPT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "The script by which a template tells its task of a change has failed, or could not run.",
+            "Mend the script, or use `change_mode = \"signal\"`. Without `fail_on_error` the task goes on, with its old settings."),
     UNCHECKED_LOOKUP(
             Gravity.CAUSE,
             Accept.NO,
@@ -503,7 +518,7 @@ public enum FindingType {
     STALE_VALUE(
             Gravity.NOTE,
             Accept.NO,
-            "A value changed, and its template has `change_mode = \"noop\"`.",
+            "A task is not shown a changed value: its template has `change_mode = \"noop\"`, or is mounted as a single file.",
             "Make sure that the program reads the file again, or roll the job out."),
     NO_TOKEN(
             Gravity.NOTE,

@@ -32,6 +32,7 @@ public final class DryRunNotes {
                     .filter(path -> !job.file().needs().hostVolumes().containsKey(path))
                     .forEach(path -> notes.add("it binds " + path + ", which is made empty unless the nodes have it"));
             scaledCount(group).ifPresent(notes::add);
+            notes.addAll(UnseenChanges.in(group));
             if (model.type().equals("service") && group.count() == 1) {
                 notes.add("group " + group.name() + " has one instance, so it is down while that is replaced");
             }

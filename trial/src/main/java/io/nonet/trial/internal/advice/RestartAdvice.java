@@ -31,34 +31,38 @@ public final class RestartAdvice {
 
     private RestartAdvice() {}
 
-    /** Empty if Nomad never gives this task up. */
+    /** Empty if Nomad never gives this task up, not even for hours. */
     public static Optional<Advice> keepTrying(Group group, String task) {
-        return group.task(task).filter(group::isGivenUpFor).map(block -> {
-            if (!group.isSystem()) {
-                return ServiceAdvice.inGroup(
-                        group,
-                        "reschedule",
-                        "Let Nomad reschedule without a limit. Else it gives up on an instance that keeps failing.",
-                        WITHOUT_LIMIT);
-            }
-            // Nomad refuses an interval that is too short for the attempts, and that mode without any.
-            Duration interval = Collections.max(List.of(
-                    SHORT_INTERVAL,
-                    block.restart()
-                            .longestDelay()
-                            .plusSeconds(1)
-                            .multipliedBy(Math.max(1, block.restart().attempts()))));
-            return ServiceAdvice.inGroup(
-                    group,
-                    "restart",
-                    "Let Nomad restart the task for ever, with a pause when its attempts are used up. Nothing replaces a failed instance of a system job.",
-                    ServiceAdvice.block(
-                            "task \"" + task + "\"",
+        return group.task(task)
+                .filter(block -> group.isGivenUpFor(block) || block.restart().pausesForHours())
+                .map(block -> {
+                    if (!group.isSystem() && block.restart().fails()) {
+                        return ServiceAdvice.inGroup(
+                                group,
+                                "reschedule",
+                                "Let Nomad reschedule without a limit. Else it gives up on an instance that keeps failing.",
+                                WITHOUT_LIMIT);
+                    }
+                    // Nomad refuses an interval that is too short for the attempts, and that mode without any.
+                    Duration interval = Collections.max(List.of(
+                            SHORT_INTERVAL,
+                            block.restart()
+                                    .longestDelay()
+                                    .plusSeconds(1)
+                                    .multipliedBy(Math.max(1, block.restart().attempts()))));
+                    return ServiceAdvice.inGroup(
+                            group,
+                            "restart",
+                            "Let Nomad restart the task for ever, with a short pause when its attempts are used up."
+                                    + (group.isSystem() ? " Nothing replaces a failed instance of a system job." : ""),
                             ServiceAdvice.block(
-                                    "restart",
-                                    (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
-                                            + "mode     = \"delay\"\ninterval = \"" + interval.toSeconds() + "s\"")));
-        });
+                                    "task \"" + task + "\"",
+                                    ServiceAdvice.block(
+                                            "restart",
+                                            (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
+                                                    + "mode     = \"delay\"\ninterval = \"" + interval.toSeconds()
+                                                    + "s\"")));
+                });
     }
 
     /** For the first service of the group, and of each task, that has a check which a hung task fails. */

@@ -43,7 +43,11 @@ final class CrashingTask implements Disturber {
         return victim(group)
                 .filter(group::isGivenUpFor)
                 .map(task -> Occasion.toRun(
-                        "Nomad gives " + group + " up for good if task " + task.name() + " fails often enough"));
+                        "Nomad gives " + group + " up for good if task " + task.name() + " fails often enough"))
+                .or(() -> victim(group)
+                        .filter(task -> task.restart().pausesForHours())
+                        .map(task -> Occasion.toRun("task " + task.name() + " of " + group + " waits for up to "
+                                + Phrases.time(task.restart().interval()) + " if it fails often enough")));
     }
 
     @Override
@@ -62,7 +66,8 @@ final class CrashingTask implements Disturber {
     private static Optional<TaskBlock> victim(Group group) {
         return group.block().tasks().stream()
                 .filter(TaskBlock::lasts)
-                .min(Comparator.comparing((TaskBlock task) -> !group.isGivenUpFor(task))
+                .min(Comparator.comparing((TaskBlock task) ->
+                                !group.isGivenUpFor(task) && !task.restart().pausesForHours())
                         .thenComparing(task -> !task.isMain()));
     }
 

@@ -27,8 +27,11 @@ final class IsolatedClient implements Disturber {
         boolean worksAlone = !group.isSystem()
                 && group.count() == 1
                 && (group.services().isEmpty() || JobAdvice.keepsDataOrWorksAlone(group.block()));
-        return Optional.of(Occasion.toOffer("a client that is cut off goes on running the only instance of " + group
-                        + ", beside any replacement"))
+        // Callers of a single instance fail here in any case, and so does batch work.
+        return Optional.of(new Occasion(
+                        "a client that is cut off goes on running the only instance of " + group
+                                + ", beside any replacement",
+                        group.services().isEmpty() && !group.isBatch()))
                 .filter(any -> worksAlone);
     }
 

@@ -1,9 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.client.nomad.TaskState.Event;
-import io.nonet.jobs.internal.model.Lookup;
 import io.nonet.jobs.internal.model.TemplateBlock;
-import io.nonet.jobs.internal.template.TemplateCall.Source;
 import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
@@ -42,7 +40,7 @@ public final class Causes {
         this.group = group;
         this.events = events;
         this.output = output;
-        templateRestarts();
+        TemplateCauses.ofRestarts(group, events).addTo(this);
         restartsByChecks();
         ends();
     }
@@ -64,73 +62,6 @@ public final class Causes {
                                 cause, FindingType.TASK_ENDED, FindingType.NOT_RESTARTED, FindingType.VAULT_LOGIN))
                 .map(Finding::text)
                 .toList();
-    }
-
-    private void templateRestarts() {
-        List<Happened> restarts = events.restarts("Template");
-        restarts.stream().map(Happened::task).distinct().forEach(task -> {
-            long instances = restarts.stream()
-                    .filter(one -> one.task().equals(task))
-                    .map(one -> one.allocation().id())
-                    .distinct()
-                    .count();
-            found(
-                    task,
-                    FindingType.TEMPLATE_RESTART.finding(
-                            "A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
-                                            .formatted(task, Phrases.count(instances, "instance"), group)
-                                    + " instances at once, but for the template's splay, and leaves them listed as healthy."));
-            if (templatesOf(task).anyMatch(TemplateBlock::isEnvironment)) {
-                found(
-                        task,
-                        FindingType.TEMPLATE_RESTART.finding(
-                                "A template with env = true can only restart task " + task
-                                        + ". To change its values by a rolling update instead, give it change_mode = \"noop\"."));
-            }
-            restarting(task)
-                    .filter(TemplateBlock::differsEachTime)
-                    .forEach(template -> found(
-                            task,
-                            FindingType.TEMPLATE_RESTART.finding("The template " + template.destination()
-                                    + " has another text each time, and an agent that restarts renders it again.")));
-            keepValues(task);
-            changeMode(
-                    task,
-                    "restart",
-                    "Let the task reload the file on a signal; use the signal that its program reloads on.");
-        });
-    }
-
-    /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */
-    private static boolean mayStayOld(TemplateBlock template) {
-        if (template.calls().isEmpty()) {
-            return template.differsEachTime();
-        }
-        return template.isEnvironment()
-                && template.calls()
-                        .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE));
-    }
-
-    private Stream<TemplateBlock> restarting(String task) {
-        return templatesOf(task).filter(template -> template.changeMode().equals("restart"));
-    }
-
-    private void keepValues(String task) {
-        restarting(task)
-                .filter(Causes::mayStayOld)
-                .forEach(template -> advice.add(new Advice(
-                        "change_mode",
-                        "Let the task keep its values until its next start. To bring new ones into use, roll out a new version of the job.",
-                        """
-                        group "%s" {
-                          task "%s" {
-                            template {
-                              destination = "%s"
-                              change_mode = "noop"
-                            }
-                          }
-                        }""".formatted(group.name(), task, template.destination()),
-                        Findings.location(template.origin()))));
     }
 
     private void restartsByChecks() {
@@ -180,6 +111,16 @@ public final class Causes {
                             "Nomad killed " + one.subject() + ", since it got no token from Vault: "
                                     + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
                                     + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
+        } else if (TaskEvents.isOfFailedScript(event)) {
+            found(
+                    one.task(),
+                    FindingType.CHANGE_SCRIPT.finding(
+                            "The change_script of a template of " + one.subject()
+                                    + (event.displayMessage().contains("exec operation")
+                                            ? " could not run: an agent that restarts renders the template before it can reach the task again"
+                                            : " failed (" + Phrases.shortened(event.displayMessage(), LONGEST_OUTPUT)
+                                                    + ")")
+                                    + ". With fail_on_error Nomad then kills the task, without its shutdown_delay; else the task keeps the old text."));
         } else if (events.wasEndedBySignal(one)) {
             found(
                     one.task(),
@@ -221,68 +162,13 @@ public final class Causes {
 
     /** Its line tells it from the same cause in another task. */
     private void found(String task, Finding cause) {
-        findings.add(group.block().tasks().stream()
-                .filter(block -> block.name().equals(task))
-                .findFirst()
+        findings.add(group.task(task)
                 .map(block -> Findings.at(block.origin(), cause))
                 .orElse(cause));
     }
 
-    /** Explains requests that do not succeed again by the templates that look up services. */
-    void staleAddresses() {
-        group.block().tasks().forEach(task -> task.templates().forEach(template -> {
-            if (task.lasts() && !template.lookups().isEmpty()) {
-                staleAddresses(task.name(), template);
-            }
-        }));
-    }
-
-    private void staleAddresses(String task, TemplateBlock template) {
-        String subject = "The template " + template.destination() + " of task " + task + " lists the instances of "
-                + Phrases.some(template.lookups().stream().map(Lookup::service).toList());
-        String mode = template.changeMode();
-        if (mode.equals("noop")) {
-            findings.add(
-                    FindingType.STALE_TEMPLATE.finding(
-                            subject
-                                    + ", but has change_mode = \"noop\": the task is not told when they move, and keeps the old addresses."));
-            changeMode(
-                    task, "noop", "Tell the task when the file changes; use the signal that its program reloads on.");
-        } else if (mode.equals("signal")) {
-            findings.add(FindingType.STALE_TEMPLATE.finding(subject + ", and sends " + template.changeSignal()
-                    + " when they move. Check that the program reloads on that change_signal; else use change_mode = \"restart\""
-                    + " with a splay."));
-        }
-    }
-
-    /** Advises a signal for each template of a task that has this mode, and reads something that can change. */
-    private void changeMode(String task, String mode, String why) {
-        templatesOf(task)
-                .filter(template -> template.changeMode().equals(mode))
-
-                // Nomad refuses a signal for these: a process cannot load its environment again.
-                .filter(template -> !template.isEnvironment())
-                .filter(template -> !template.calls().isEmpty())
-                .forEach(template -> advice.add(new Advice(
-                        "change_mode",
-                        why,
-                        """
-                        group "%s" {
-                          task "%s" {
-                            template {
-                              destination   = "%s"
-                              change_mode   = "signal"
-                              change_signal = "SIGHUP"
-                            }
-                          }
-                        }""".formatted(group.name(), task, template.destination()),
-                        Findings.location(template.origin()))));
-    }
-
     private Stream<TemplateBlock> templatesOf(String task) {
-        return group.block().tasks().stream()
-                .filter(own -> own.name().equals(task))
-                .flatMap(own -> own.templates().stream());
+        return group.task(task).stream().flatMap(own -> own.templates().stream());
     }
 
     /** Explains that a new instance failed its requests for this time. */

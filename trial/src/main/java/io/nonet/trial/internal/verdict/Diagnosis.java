@@ -57,7 +57,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
         Optional<Finding> ofUpdate = ofUpdate();
         for (Traffic some : hasSuffered ? traffic() : List.<Traffic>of()) {
             if (some.stillFailing().isPresent()) {
-                causes.staleAddresses();
+                TemplateCauses.ofStaleAddresses(group).addTo(causes);
             } else if (ofUpdate.isEmpty()
                     && causes.findings.stream().noneMatch(FindingType.UNCHECKED_LOOKUP::matches)) {
                 round.unready(some).ifPresent(time -> causes.earlyCheck(some.probe(), time));
@@ -67,7 +67,7 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
                 .forEach(some ->
                         new StoreCauses(round, seen, some).find(hasSuffered).ifPresent(causes.findings::add)));
         if (causes.findings.stream().anyMatch(FindingType.STALE_REPLICA::matches)) {
-            causes.staleAddresses();
+            causes.findings.addAll(TemplateCauses.ofStaleAddresses(group).findings);
             // Few databases take a new primary from a signal.
             causes.advice.removeIf(change -> change.stanza().equals("change_mode"));
         }

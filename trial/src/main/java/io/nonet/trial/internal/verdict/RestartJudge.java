@@ -76,6 +76,18 @@ record RestartJudge(RoundRecord round, JobRecord job, Group group) {
                             + " times in a row, Nomad gives an instance of " + group + " up for good",
                     task);
         }
+        if (restart.pausesForHours()
+                && round.limits()
+                        .maxOutage()
+                        .filter(limit -> limit.compareTo(restart.interval()) >= 0)
+                        .isEmpty()) {
+            return at(
+                    FindingType.GIVEN_UP.finding("Computed, not waited for: if task " + seen.task() + " fails "
+                            + (restart.attempts() + 1) + " times, an instance of " + group + " stays down for up to "
+                            + Phrases.time(restart.interval())),
+                    FindingType.NOT_RESTARTED.finding(
+                            "With mode = \"delay\", a task that has used up its attempts waits for the end of its interval. It has not failed, so Nomad does not replace its instance."));
+        }
         if (!seen.isUsedUp() && !restart.canBeUsedUp()) {
             return at(FindingType.RESTARTS.finding("Computed, not waited for: task " + seen.task() + " of " + group
                     + " hardly uses up its attempts, since Nomad counts anew after " + Phrases.time(restart.interval())

@@ -14,6 +14,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.advice.DryRunNotes;
+import io.nonet.trial.internal.advice.UnseenChanges;
 import io.nonet.trial.internal.round.BadRelease;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
@@ -610,6 +611,8 @@ public final class RoundJudge {
                                                 + " did not start again, so Nomad had to replace the whole instance."
                                                 + " Let it start beside what it has left behind, such as a lock or the file with its process id.")));
         findings.addAll(new Footing(round, seen).outageWhenOlder());
+        UnseenChanges.in(group.block())
+                .forEach(words -> findings.add(FindingType.STALE_VALUE.finding(words.replaceFirst("^t", "T") + ".")));
         DryRunNotes.scaledCount(group.block())
                 .filter(any -> impact.has(Trait.UPDATES))
                 .ifPresent(

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.verdict;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
@@ -57,8 +58,8 @@ record StopOrder(Group group, String service, StopSignal first, StopSignal own) 
 
     /** Whether Nomad removes the service only when the other task has ended, so that no delay of a task helps. */
     private boolean waitsForFirst() {
-        return group.block().tasks().stream().anyMatch(task -> task.name().equals(first.task()) && task.isLeader())
-                || group.block().tasks().stream().anyMatch(task -> task.name().equals(own.task()) && task.isSidecar());
+        return group.task(first.task()).filter(TaskBlock::isLeader).isPresent()
+                || group.task(own.task()).filter(TaskBlock::isSidecar).isPresent();
     }
 
     Finding cause() {

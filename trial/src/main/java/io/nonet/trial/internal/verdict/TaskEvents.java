@@ -152,9 +152,15 @@ public final class TaskEvents {
         return events.stream().filter(this::isEnd).findFirst();
     }
 
+    /** By {@code processScript} in {@code taskrunner/template/template.go} of Nomad 1.6.3. */
+    static boolean isOfFailedScript(Event event) {
+        return event.displayMessage().matches("(?s)Template (failed to run script|ran script .* but it exited).*");
+    }
+
     private boolean isEnd(Happened one) {
         return CANNOT_START.contains(one.event().type())
                 || one.event().displayMessage().startsWith("Template failed")
+                || isOfFailedScript(one.event())
                 || VaultLogin.hasFailed(one.event())
                 || (one.isExit() && !one.wasAsked() && !isDone(one));
     }

@@ -28,6 +28,7 @@ class FileChoiceTest {
             service | "'Tasks':[{'Templates':[{'EmbeddedTmpl':'{{ timestamp }}','ChangeMode':'noop'}]}]"  |                                 |
             service | "'Tasks':[{'Artifacts':[{'GetterSource':'https://example.com/a.zip'}]}]"            | lost-artifacts                  |
             service | "'Tasks':[{}],'ReschedulePolicy':{'Unlimited':false,'Attempts':1}"                  | crashing-task                   |
+            service | "'Tasks':[{'RestartPolicy':{'Mode':'delay','Interval':86400000000000}}]"            | crashing-task                   |
             system  | "'Tasks':[{}]"                                                                      | crashing-task                   |
             system  | "'Tasks':[{'RestartPolicy':{'Mode':'delay'}}]"                                      |                                 |
             service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http'}]}]"                            |                                 | hung-task
@@ -59,6 +60,16 @@ class FileChoiceTest {
                         .forJobs(job("system", "'Tasks':[{}]"), NINE)
                         .all())
                 .isEqualTo(Disturbance.chosen(against));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"service, true", "batch, false"})
+    void aWorkerThatRunsAloneMeetsAPartition(String type, boolean isAdded) {
+        JobModel job = JobModel.of(
+                TestingJob.job("{'Name':'g','Count':1,'Tasks':[{}]}").with(json -> json.put("Type", type)));
+
+        assertThat(Selection.USUAL.forJobs(List.of(job), NINE).all().contains(Disturbance.ISOLATED_CLIENT))
+                .isEqualTo(isAdded);
     }
 
     @Test

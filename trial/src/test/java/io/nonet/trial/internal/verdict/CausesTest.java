@@ -30,6 +30,8 @@ class CausesTest {
             Terminated=Exit Code: 1                       | bind: Address already in use  | port-taken
             Terminated=OOM Killed                                                       | | out-of-memory
             Driver Failure=port is already allocated                                    | | port-taken
+            Task hook failed=Template failed to run script sh;Killing=;Terminated=0     | | change-script
+            Task hook failed=Template ran script sh on change but it exited with code 1 | | change-script
             Signaling=Template re-rendered;Terminated=Signal: 1                         | | ended-by-signal
             Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
             Killing=Vault: failed to derive vault token: Vault is sealed                | | vault-login
@@ -59,6 +61,30 @@ class CausesTest {
         assertThat(new Causes(GROUP, new TaskEvents(GROUP, now, now), List.of()).findings)
                 .as("it happened before the disturbance")
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'Config':{'volumes':['local:/etc/app']}                  | noop    | change_mode | 1
+            'Config':{'volumes':['./local/list:/etc/list:ro']}       | noop    | mounted     | 0
+            'Config':{'mount':[{'source':'local/list'}]}             | signal  | mounted     | 0
+            'Lifecycle':{'Hook':'poststart'}                         | restart | poststart   | 0
+            """)
+    void advisesASignalForOldAddressesOnlyIfTheTaskWouldSeeNewOnes(
+            String task, String mode, String cause, int changes) {
+        Group group = TestingGroups.group(
+                "'Tasks':[{'Name':'main'},{'Name':'t',%s,'Templates':[{'DestPath':'local/list','EmbeddedTmpl':'{{ service `api` }}','ChangeMode':'%s'}]}]"
+                        .formatted(task, mode));
+        Causes causes = new Causes(group, new TaskEvents(group, List.of(), List.of()), List.of());
+
+        TemplateCauses.ofStaleAddresses(group).addTo(causes);
+
+        assertThat(causes.findings)
+                .map(Finding::text)
+                .singleElement()
+                .asString()
+                .contains(cause);
+        assertThat(causes.advice).hasSize(changes);
     }
 
     @Test

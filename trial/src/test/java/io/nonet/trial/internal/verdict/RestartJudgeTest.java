@@ -54,6 +54,7 @@ class RestartJudgeTest {
             service | "'ReschedulePolicy':{'Unlimited':false,'Attempts':3}" | true  | false | given-up, not-restarted, +reschedule
             system  | "'RestartPolicy':{}"                                  | true  | true  | given-up, not-restarted, +restart
             system  | "'RestartPolicy':{}"                                  | true  | false | restarts
+            service | "'RestartPolicy':{'Mode':'delay','Interval':86400000000000}" | false | false | given-up, not-restarted, +restart
             system  | "'RestartPolicy':{'Mode':'delay'}"                    | false | false | restarts
             """)
     void nomadMustKeepTryingATaskThatCrashes(
