@@ -12,12 +12,16 @@ import java.util.stream.StreamSupport;
 
 /** Writes {@code docs/reference/keys.md} from the JSON Schema of {@code nonet.yaml}. */
 final class KeysPage {
-    private static final Set<String> ABOUT_JOBS = Set.of("defaults", "jobs");
+    private static final Set<String> ABOUT_JOBS = Set.of("defaults", "jobs", "exclude");
 
     /** Definitions that have a section of their own, with the words that link to it. */
     private static final Map<String, String> LINKS = Map.of(
-            "#/definitions/accepted", "[an accepted finding](#an-accepted-finding)",
-            "#/definitions/elsewhere", "[a value from elsewhere](#a-value-from-elsewhere)");
+            "#/definitions/accepted",
+            "[an accepted finding](#an-accepted-finding)",
+            "#/definitions/exclusion",
+            "[an exclusion](#an-exclusion)",
+            "#/definitions/elsewhere",
+            "[a value from elsewhere](#a-value-from-elsewhere)");
 
     private final JsonNode schema;
     private final StringBuilder page = new StringBuilder("""
@@ -47,6 +51,7 @@ final class KeysPage {
                 "These keys go into `defaults`, or into an entry of `jobs`.",
                 writer.rows(defaults, "", key -> true));
         writer.definition("An accepted finding", schema.at("/definitions/accepted"));
+        writer.definition("An exclusion", schema.at("/definitions/exclusion"));
         writer.definition("A value from elsewhere", schema.at("/definitions/elsewhere"));
         writer.section(
                 "The cluster",

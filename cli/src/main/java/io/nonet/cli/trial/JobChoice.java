@@ -3,12 +3,14 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.HumanText;
 import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.DeclaredSecrets;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Shard;
@@ -73,21 +75,31 @@ final class JobChoice extends CommandOptions {
                 .map(job -> job.with(given.all()))
                 .toList();
         List<String> notes = new ArrayList<>();
-        Optional<Changes> changes = revision == null
-                ? Changes.uncommitted(file.folder())
-                : Optional.of(Changes.since(file.folder(), revision));
+        Optional<ChangedJobs> changed = (revision == null
+                        ? Changes.uncommitted(file.folder())
+                        : Optional.of(Changes.since(file.folder(), revision)))
+                .map(changes -> new ChangedJobs(file, changes));
         if (revision != null) {
-            ChangedJobs changed = new ChangedJobs(file, changes.orElseThrow());
-            int all = jobs.size();
-            jobs = changed.among(jobs);
+            List<JobEntry> unlisted = names.isEmpty() ? changed.orElseThrow().unlisted() : List.of();
+            int all = jobs.size() + unlisted.size();
+            jobs = Stream.concat(
+                            changed.orElseThrow().among(jobs).stream(),
+                            unlisted.stream().map(job -> job.with(given.all())))
+                    .toList();
             notes.add("Changed since " + revision.replaceFirst("^([0-9a-f]{12})[0-9a-f]{28,}$", "$1") + ": "
                     + jobs.size() + " of " + HumanText.count(all, "job") + ".");
-            List<String> unlisted = changed.unlisted().stream()
-                    .map(path -> file.folder().relativize(path).toString())
+            if (!unlisted.isEmpty()) {
+                notes.add("In no entry of " + file.name() + ", and tried all the same: "
+                        + Phrases.some(unlisted.stream().map(JobEntry::name).toList()) + ".");
+            }
+            notes.addAll(changed.orElseThrow().notes());
+        } else if (names.isEmpty()) {
+            List<String> unlisted = file.unlisted().stream()
+                    .map(path -> host.shown(path.toString()))
                     .toList();
             if (!unlisted.isEmpty()) {
-                notes.add("Changed, but in no job of " + file.name() + ", and so not tried: " + Phrases.some(unlisted)
-                        + ".");
+                host.say("nonet: in no entry of " + file.name() + ", and so tried only with --changed: "
+                        + Phrases.some(unlisted));
             }
         }
         if (shard != null) {
@@ -100,6 +112,17 @@ final class JobChoice extends CommandOptions {
             notes.add("Shard " + shard + " has " + jobs.size() + " of " + HumanText.count(all, "job") + ".");
         }
         return new Repository(
-                host, frontend, file, topology, given, jobs, changes, notes, isDryRun, renders || !isDryRun);
+                host,
+                frontend,
+                file,
+                topology,
+                given,
+                jobs,
+                changed,
+                revision != null,
+                Hidden.of(DeclaredSecrets.of(file, host.environment())),
+                notes,
+                isDryRun,
+                renders || !isDryRun);
     }
 }

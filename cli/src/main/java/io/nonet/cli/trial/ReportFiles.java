@@ -7,15 +7,16 @@ import io.nonet.cli.command.CliContext;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
-import io.nonet.pipeline.internal.cluster.TopologyChoice;
-import io.nonet.pipeline.internal.repository.JobSearch;
+import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.reports.machine.RepositoryJunitXml;
 import io.nonet.reports.machine.RepositoryMarkdown;
 import io.nonet.reports.machine.Sarif;
 import io.nonet.reports.model.RepositoryReport;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,12 +24,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code nonet try} writes its findings for CI. */
 final class ReportFiles extends CommandOptions {
+    /** How Nonet's reports begin, in all releases. */
+    private static final Pattern REPORT = Pattern.compile(
+            "## \\S+ Nonet: |\\{\\s*\"\\$schema\"(?s:.*)\"name\"\\s*:\\s*\"Nonet\""
+                    + "|<\\?xml [^>]*>\\s*<testsuites(/>|></testsuites>|><testsuite name=\"[^\"]*\" time=\"[^\"]*\" tests=\"\\d+\" errors=)");
+
+    private static final int BEGINNING = 4096;
+
     @Option(
             names = "--sarif",
             paramLabel = "FILE",
@@ -71,9 +80,9 @@ final class ReportFiles extends CommandOptions {
             if (!seen.add(file.normalize())) {
                 throw wrong(one.option() + ": expected a file of its own, found " + file + " again");
             }
-            if (JobSearch.isJobFile(file, true)
-                    || TopologyChoice.defaultFiles(file.resolveSibling("")).contains(file)) {
-                throw wrong(one.option() + ": expected the file to write, found " + file + ", which is an input");
+            if (!isStepSummary(context, file) && !mayReplace(file)) {
+                throw wrong(one.option() + ": expected a new file or an earlier report, found " + file
+                        + ", which is neither. Choose another name, or remove it");
             }
             Path existing = Stream.iterate(file, Objects::nonNull, Path::getParent)
                     .filter(Files::exists)
@@ -82,6 +91,26 @@ final class ReportFiles extends CommandOptions {
             if (!Files.isWritable(existing) || Files.isDirectory(existing) == existing.equals(file)) {
                 throw wrong(one.option() + ": expected a file that can be written, found " + file);
             }
+        }
+    }
+
+    /** Other commands of a step may have written to it, so the report is appended. */
+    private static boolean isStepSummary(CliContext context, Path file) {
+        return file.toString().equals(context.environment().get("GITHUB_STEP_SUMMARY"));
+    }
+
+    /** An empty file may be, as from {@code mktemp}, unless Git tracks it. */
+    private static boolean mayReplace(Path file) {
+        if (!Files.isRegularFile(file) || file.toString().matches("/dev/(std(out|err)|fd/\\d+)")) {
+            return true;
+        }
+        try (InputStream text = Files.newInputStream(file)) {
+            String beginning = new String(text.readNBytes(BEGINNING), UTF_8);
+            return beginning.isEmpty()
+                    ? !Changes.isTracked(file)
+                    : REPORT.matcher(beginning).lookingAt();
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -98,7 +127,12 @@ final class ReportFiles extends CommandOptions {
                 byte[] text = one.format().apply(whole).getBytes(UTF_8);
                 if (Files.exists(one.file())) {
                     // It may be a pipe, or the runner's own file.
-                    Files.write(one.file(), text);
+                    Files.write(
+                            one.file(),
+                            text,
+                            isStepSummary(context, one.file())
+                                    ? StandardOpenOption.APPEND
+                                    : StandardOpenOption.TRUNCATE_EXISTING);
                 } else {
                     OwnerOnly.write(one.file(), text);
                 }

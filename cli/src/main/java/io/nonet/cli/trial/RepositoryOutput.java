@@ -21,7 +21,6 @@ import io.nonet.reports.model.RepositoryReport;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +36,7 @@ import java.util.stream.Stream;
  * @param file the name of that file
  */
 record RepositoryOutput(RepositoryReport report, JobResults results, String file) {
-    private static final int MOST_GAPS = 3;
-    private static final int MOST_NAMES = 3;
+
     private static final Path HERE = Path.of("").toAbsolutePath();
 
     /** The result in one sentence, the table of all jobs, and then the findings of each. */
@@ -57,7 +55,7 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         lines.addAll(Paragraphs.list(
                 "Accepted:",
                 report.jobs().stream().flatMap(RepositoryOutput::accepted).toList()));
-        lines.addAll(Paragraphs.list("Not checked:", notChecked()));
+        lines.addAll(Paragraphs.list("Not checked:", report.notChecked()));
         page.ifPresent(path -> lines.addAll(List.of("", "report: " + path)));
         return lines;
     }
@@ -114,9 +112,14 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         for (JobFinding one : findings) {
             FindingType type = FindingType.of(one.id()).orElseThrow();
             if (one.isOpen() && type.canBeAccepted()) {
-                String text = type == FindingType.CANNOT_RUN || type == FindingType.UNSUPPORTED
-                        ? FindingText.partOf(one.text())
-                        : "";
+                String text =
+                        switch (type) {
+                            case CANNOT_RUN, UNSUPPORTED, REGRESSION -> FindingText.partOf(one.text());
+                            default ->
+                                one.isOfDisturbance() && one.kind() == Kind.FAILURE
+                                        ? FindingText.subjectOf(one.text())
+                                        : "";
+                        };
                 List<String> own = steps.computeIfAbsent(List.of(one.id(), text), any -> new ArrayList<>());
                 if (one.isOfDisturbance() && !own.contains(one.step())) {
                     own.add(one.step());
@@ -147,28 +150,6 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                 .entrySet()
                 .stream()
                 .map(entry -> job.name() + ": " + entry.getValue() + ". Reason: " + entry.getKey());
-    }
-
-    /** Each gap once, with its jobs. Those of most jobs come first. */
-    private List<String> notChecked() {
-        Map<String, List<String>> jobs = new LinkedHashMap<>();
-        report.jobs().forEach(job -> Stream.concat(job.whyNotTried().stream(), job.notChecked().stream())
-                .forEach(gap ->
-                        jobs.computeIfAbsent(gap, any -> new ArrayList<>()).add(job.name())));
-        List<String> gaps = jobs.entrySet().stream()
-                .sorted(Comparator.comparingInt(gap -> -gap.getValue().size()))
-                .map(gap -> (gap.getValue().size() > MOST_NAMES
-                                ? gap.getValue().size() + " jobs"
-                                : String.join(", ", gap.getValue()))
-                        + ": " + gap.getKey())
-                .toList();
-        return gaps.size() <= MOST_GAPS + 1 || report.jobs().size() == 1
-                ? gaps
-                : Stream.concat(
-                                gaps.stream().limit(MOST_GAPS),
-                                Stream.of("and " + (gaps.size() - MOST_GAPS)
-                                        + " more things, which the report and --json list"))
-                        .toList();
     }
 
     int exitCode() {

@@ -50,6 +50,7 @@ class JobChoiceTest {
         "plain.vars, plain",
         "seed/deep/row.sql, plain",
         "jobs/conf/a.txt, reader",
+        "conf/a.txt, reader",
         "jobs/conf/b.txt, ",
         "more/any.txt, computed",
         "more/neighbour.nomad, neighbour",
@@ -105,23 +106,78 @@ class JobChoiceTest {
         assertThat(repository.chosen("--changed", "base")).isEmpty();
     }
 
-    @Test
-    void namesAChangedJobFileThatNoJobHas() {
-        repository.jobs("jobs/new.nomad");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            jobs/new.nomad    | job "new" {}  | ./jobs/new.nomad
+            .ci/hidden.hcl    | job "new" {}  | ./.ci/hidden.hcl
+            other/loose.hcl   | garbage       | ./other/loose.hcl
+            shared/app.conf   | changed       | ./other/loose.hcl
+            other/prod.vars   | cuont = 2     | ./other/loose.hcl with other/prod.vars
+            other/agent.hcl   | region = "eu" |
+            """)
+    void takesWhatIsWasOrFeedsAJobWithoutAnEntry(String file, String text, @Nullable String job) {
+        repository.write(
+                "other/loose.hcl", "variable \"count\" {}\njob \"l\" { meta { a = file(\"../shared/app.conf\") } }");
+        repository.write("other/prod.vars", "count = 1");
+        repository.commit();
+        repository.write(file, text);
 
-        assertThat(repository.run("try", "--changed", "base", "--sarif", "out/a.sarif"))
-                .isEqualTo(ExitCode.OK);
-        assertThat(repository.terminal.printed()).contains("jobs/new.nomad");
-        assertThat(repository.folder.resolve("out/a.sarif")).content().contains("2.1.0");
+        assertThat(repository.chosenNames("--changed", "HEAD"))
+                .isEqualTo(Stream.ofNullable(job).toList());
     }
 
     @Test
-    void aJobThatReadsARemovedFileCannotRun() throws IOException {
-        repository.write("jobs/conf/a.txt", "a");
-        repository.commit();
-        Files.delete(repository.folder.resolve("jobs/conf/a.txt"));
+    void anExcludedFileIsNamedWithItsReasonAndNotTried() {
+        repository.write("nonet.yaml", FILE + "exclude: {files: [jobs/new.nomad, t.tpl], reason: Drafts}");
+        repository.jobs("jobs/new.nomad");
+        repository.write("t.tpl", "changed");
 
-        assertThat(repository.run("try", "--changed", "HEAD", "--stand-ins")).isEqualTo(ExitCode.FAILED);
+        assertThat(repository.run("try", "--changed", "base", "--sarif", "out/a", "--markdown", "out/b"))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(repository.terminal.printed()).contains("jobs/new.nomad", "t.tpl", "Drafts");
+        assertThat(repository.folder.resolve("out/a")).content().contains("Drafts");
+        assertThat(repository.folder.resolve("out/b")).content().contains("Drafts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jobs", "{files: jobs}", "[{reason: Drafts}]"})
+    void anExclusionNeedsFilesAndAReason(String entry) {
+        repository.write("nonet.yaml", FILE + "exclude: " + entry);
+
+        assertThat(repository.run("try", "--changed", "base")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--dry-run", "--against=none"})
+    void aChangedTemplateThatIsNotRenderedIsNotGreen(String depth) {
+        repository.write(
+                "nonet.yaml",
+                "jobs: {t: {files: t.tpl, render: 'false', accept: {finding: render-failed, reason: So.}}}");
+        repository.commit();
+        assertThat(repository.run("try", depth)).isEqualTo(ExitCode.OK);
+
+        repository.write("t.tpl", "changed");
+
+        assertThat(repository.run("try", depth, "--changed", "HEAD")).isEqualTo(ExitCode.INCONCLUSIVE);
+        assertThat(repository.terminal.printed()).contains("change-not-checked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--sarif", "--junit", "--markdown"})
+    void aReportReplacesOnlyAnEarlierReport(String option) {
+        repository.write("notes", "## Notes");
+        repository.write("empty", "");
+        repository.commit();
+        repository.write("report", "");
+
+        assertThat(Stream.of("report", "report", "notes", "empty")
+                        .map(file -> repository.run("try", "--changed", "HEAD", option, file)))
+                .containsExactly(ExitCode.OK, ExitCode.OK, ExitCode.USAGE, ExitCode.USAGE);
+        assertThat(repository.folder.resolve("notes")).hasContent("## Notes");
+        assertThat(Stream.of("report", "report")
+                        .map(file -> repository.run("try", "template", "--dry-run", option, file)))
+                .containsOnly(ExitCode.OK);
     }
 
     @Test

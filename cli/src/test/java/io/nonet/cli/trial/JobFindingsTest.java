@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,20 @@ class JobFindingsTest {
         JobReport both =
                 tried(accept, Verdict.FAILED, failed("lost-client", "outage"), failed("killed-task", "outage"));
         assertThat(both.steps().stream().map(both::status)).containsExactly(Status.ACCEPTED, Status.FAILED);
+    }
+
+    @Test
+    void theAcceptedFailureOfOneServiceDoesNotCoverThatOfAnother() {
+        List<Finding> outages = Stream.of("web", "web-2")
+                .map(name -> FindingType.OUTAGE.finding("service " + name + " was down"))
+                .toList();
+
+        JobReport report = tried(
+                "{finding: outage, text: service web, reason: So.}",
+                Verdict.FAILED,
+                result("lost-client", Verdict.FAILED, outages, List.of()));
+
+        assertThat(report.findings()).map(JobFinding::isOpen).containsExactly(false, true);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.FindingType;
@@ -18,6 +19,7 @@ import io.nonet.pipeline.internal.launch.TrialRunner;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.pipeline.internal.read.Refusal;
+import io.nonet.pipeline.internal.read.Regressions;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.scenarios.fit.FittedCluster;
@@ -82,6 +84,10 @@ public final class Pipeline implements AutoCloseable {
         withParsers(jobs, results, (job, parser) -> {
             try {
                 ParsedJobs parsed = parse(job, parser, true);
+                if (needsNoStart(job, parsed)) {
+                    results.examined(job.entry(), examine(job, parser));
+                    return;
+                }
                 boolean endsByItself = !job.request().onlyStarts()
                         && job.request().selection().named().stream()
                                 .noneMatch(one -> Disturber.of(one).suitsBatchJobs())
@@ -182,7 +188,13 @@ public final class Pipeline implements AutoCloseable {
             try {
                 host.buildImages(base);
                 try (Parser parser = new Parser(host, base)) {
-                    Parallel.forEach(Parser.AT_ONCE, alike, job -> step.accept(job, parser));
+                    Parallel.forEach(Parser.AT_ONCE, alike, job -> {
+                        if (list instanceof Repository repository) {
+                            results.regressed(
+                                    job.entry(), Regressions.of(repository, job, file -> parser.read(file, base)));
+                        }
+                        step.accept(job, parser);
+                    });
                 }
             } catch (EnvironmentUnusableException e) {
                 // With one version it is not about a job.
@@ -224,6 +236,14 @@ public final class Pipeline implements AutoCloseable {
                 cluster,
                 launched -> frontend.command(Stream.concat(list.words(job, launched).stream(), moreWords.stream())
                         .toList()));
+    }
+
+    /** Whether its file shows that it cannot start. A job whose failed start is accepted keeps that finding. */
+    private static boolean needsNoStart(ReadJob job, ParsedJobs parsed) {
+        return job.entry().accepted().stream().noneMatch(one -> one.findings().contains(FindingType.NOT_STARTED.id()))
+                && parsed.jobs().stream().anyMatch(one -> !FileMistakes.of(
+                                one.spec(), one.model(), job.cluster().base())
+                        .isEmpty());
     }
 
     private static List<DryRun> examine(ReadJob job, Parser parser) {

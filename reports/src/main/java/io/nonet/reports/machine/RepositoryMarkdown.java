@@ -17,12 +17,14 @@ public final class RepositoryMarkdown {
     private static final int MOST_FINDINGS = 10;
     private static final int LONGEST_FINDING = 1500;
     private static final int LONGEST_CELL = 200;
+    private static final int LONGEST_ACCEPTED = 5000;
+    private static final int LONGEST_SUMMARY = 64_000;
 
     private RepositoryMarkdown() {}
 
     public static String write(RepositoryReport report) {
         StringBuilder out = new StringBuilder("## " + icon(report.status()) + " Nonet: " + report.sentence() + "\n\n");
-        report.notes().forEach(note -> out.append(cell(note) + "\n\n"));
+        report.notes().forEach(note -> out.append(text(Words.shortened(note, LONGEST_FINDING)) + "\n\n"));
         if (!report.jobs().isEmpty()) {
             out.append("| | job | result | findings |\n|---|---|---|---|\n");
             report.jobs().stream()
@@ -38,7 +40,34 @@ public final class RepositoryMarkdown {
                         .map(one -> paragraph(job, one)))
                 .toList();
         findings.stream().limit(MOST_FINDINGS).forEach(out::append);
-        return out + more(findings.size() - MOST_FINDINGS, "findings");
+        out.append(more(findings.size() - MOST_FINDINGS, "findings"));
+        List<String> accepted = report.jobs().stream()
+                .flatMap(job -> job.findings().stream()
+                        .flatMap(one -> one
+                                .acceptedBecause()
+                                .map(reason -> job.name() + ": " + one.title() + ". Reason: " + reason)
+                                .stream()))
+                .distinct()
+                .toList();
+        out.append(list("Accepted", accepted, Math.min(LONGEST_ACCEPTED, LONGEST_SUMMARY - out.length())));
+        return out + list("Not checked", report.notChecked(), LONGEST_SUMMARY - out.length());
+    }
+
+    /** @param room in characters */
+    private static String list(String heading, List<String> items, int room) {
+        StringBuilder out = new StringBuilder("### " + heading + "\n\n");
+        int leftOut = 0;
+        for (String item : items) {
+            String line = "- " + text(item) + "\n";
+            if (out.length() + line.length() <= room) {
+                out.append(line);
+            } else {
+                leftOut++;
+            }
+        }
+        return items.isEmpty()
+                ? ""
+                : out + "\n" + more(leftOut, "that do not fit here. The output of the command has all");
     }
 
     private static String paragraph(JobReport job, JobFinding finding) {
@@ -47,9 +76,13 @@ public final class RepositoryMarkdown {
                 + Markdown.block(Words.shortened(finding.textWithAdvice(), LONGEST_FINDING));
     }
 
-    /** GitHub would also make a link of an address, and a picture of a word between colons. */
     private static String cell(String untrusted) {
-        return Markdown.text(Words.shortened(untrusted, LONGEST_CELL))
+        return text(Words.shortened(untrusted, LONGEST_CELL));
+    }
+
+    /** GitHub would also make a link of an address, and a picture of a word between colons. */
+    private static String text(String untrusted) {
+        return Markdown.text(untrusted)
                 .replaceAll("(?i)(:(?=[/\\w])|www(?=\\.))", "$1<!-- -->")
                 .replace("$", "\\$");
     }

@@ -12,6 +12,9 @@ import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.RepositoryReport;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes the findings of a repository's jobs in SARIF 2.1.0, which code hosts show at their lines. */
 public final class Sarif {
@@ -41,6 +44,15 @@ public final class Sarif {
                         .put("text", text(FindingType.plain(type.remedy()) + " See " + type.page() + "."));
             });
         }
+        ArrayNode notes = run.putArray("invocations")
+                .addObject()
+                .put("executionSuccessful", true)
+                .putArray("toolExecutionNotifications");
+        Stream.concat(report.notes().stream(), report.notChecked().stream().map("Not checked: "::concat))
+                .forEach(note -> notes.addObject()
+                        .put("level", "note")
+                        .putObject("message")
+                        .put("text", text(note)));
         ArrayNode results = run.putArray("results");
         report.jobs().forEach(job -> job.findings()
                 .forEach(
@@ -56,9 +68,10 @@ public final class Sarif {
                 .put(
                         "text",
                         text("Job " + job.name() + ", " + finding.title() + ": " + finding.textWithAdvice()
-                                + finding.acceptedBecause()
-                                        .map("\nAccepted: "::concat)
-                                        .orElse("")));
+                                        + finding.acceptedBecause()
+                                                .map("\nAccepted: "::concat)
+                                                .orElse(""))
+                                + links(finding));
         add(result.putArray("locations").addObject(), finding.place());
         for (int i = 1; i < finding.places().size(); i++) {
             add(
@@ -71,6 +84,13 @@ public final class Sarif {
                 .put("status", "accepted")
                 .put("justification", VisibleText.ofLines(reason)));
         result.putObject("properties").put("job", job.name()).put("step", finding.step());
+    }
+
+    /** GitHub shows a related location only if the message links to it. */
+    private static String links(JobFinding finding) {
+        return IntStream.range(1, finding.places().size())
+                .mapToObj(id -> "\nSee also [" + text(finding.places().get(id).toString()) + "](" + id + ").")
+                .collect(Collectors.joining());
     }
 
     private static void add(ObjectNode location, Place place) {

@@ -57,7 +57,9 @@ public record JobReport(
                 name,
                 files,
                 result,
-                steps,
+                steps.contains(more.step())
+                        ? steps
+                        : Stream.concat(Stream.of(more.step()), steps.stream()).toList(),
                 Stream.concat(findings.stream(), Stream.of(more)).toList(),
                 whyNotTried,
                 notChecked,

@@ -54,7 +54,8 @@ public final class Parser implements AutoCloseable {
         return jobs;
     }
 
-    private AdaptedJob read(JobFile file, Topology base) {
+    /** The job of one file, whether it is valid or not. */
+    public AdaptedJob read(JobFile file, Topology base) {
         try {
             return AdaptedJob.of(file, one -> one.parse(lone.machine(), base));
         } catch (JobFileException e) {

@@ -15,8 +15,10 @@ import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
+import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.run.Ending;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
@@ -42,6 +44,30 @@ import java.util.stream.Stream;
  */
 record JobFindings(
         String name, FindingPlaces places, List<Accepted> accepted, String firstStep, List<String> notChecked) {
+    /**
+     * Adds what a change to the job has brought.
+     *
+     * @param mustCheck whether it is a finding that the job has not got past its first step
+     */
+    JobReport withChange(JobReport report, List<String> regressions, boolean mustCheck) {
+        JobReport all = report;
+        for (String text : regressions) {
+            all = all.with(first(FindingType.REGRESSION, "", text));
+        }
+        Optional<String> why = report.whyNotTried().or(() -> report.findings(firstStep).stream()
+                .findFirst()
+                .map(one -> "It ended at the accepted finding " + one.id() + ", which hides whatever else is wrong: "
+                        + FindingText.partOf(one.text())));
+        if (!mustCheck || why.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen)) {
+            return all;
+        }
+        return all.with(first(
+                FindingType.CHANGE_NOT_CHECKED,
+                "",
+                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: "
+                        + FindingType.plain(FindingType.CHANGE_NOT_CHECKED.remedy())));
+    }
+
     JobReport notTried(String why) {
         return new JobReport(
                 name,
@@ -88,9 +114,27 @@ record JobFindings(
                         findings,
                         Stream.concat(
                                         Stream.of("whether the job starts: a dry run launches no cluster"),
-                                        runs.stream().flatMap(run -> run.substitutes().notChecked().stream()))
+                                        runs.stream()
+                                                .flatMap(run -> gaps(
+                                                        run.substitutes(),
+                                                        run.cluster()
+                                                                .map(FittedCluster::assumed)
+                                                                .orElse(List.of()))))
+                                .distinct()
                                 .toList())
                 : withoutRun("cannot run", findings, List.of());
+    }
+
+    private static Stream<String> gaps(Substitutes substitutes, List<String> assumed) {
+        return Stream.of(
+                        substitutes.notChecked().stream(),
+                        inOne("what Nonet made up or replaced: ", substitutes.madeUp()),
+                        inOne("what it assumed of your cluster: ", assumed))
+                .flatMap(some -> some);
+    }
+
+    private static Stream<String> inOne(String lead, List<String> things) {
+        return things.isEmpty() ? Stream.empty() : Stream.of(lead + String.join("; ", things));
     }
 
     private JobReport withoutRun(String result, List<JobFinding> findings, List<String> gaps) {
@@ -131,7 +175,12 @@ record JobFindings(
                 List.copyOf(steps),
                 findings,
                 Optional.empty(),
-                Stream.concat(notChecked.stream(), OutcomeWords.notChecked(outcome).stream())
+                Stream.of(
+                                notChecked.stream(),
+                                OutcomeWords.notChecked(outcome).stream(),
+                                gaps(result.substitutes(), outcome.assumed()))
+                        .flatMap(some -> some)
+                        .distinct()
                         .toList(),
                 outcome.page()
                         .filter(page -> page.endsWith("report.html"))
@@ -166,15 +215,19 @@ record JobFindings(
         return FindingType.of(finding.id()).orElseThrow();
     }
 
-    /** One for each type, with the causes. */
+    /** One for each type and each service or group, with the causes. So the failure of one can be accepted without that of another. */
     private List<JobFinding> failures(JobTried tried) {
-        Map<FindingType, List<Finding>> byType = ofKind(Finding.FAILURE, tried)
-                .collect(Collectors.groupingBy(JobFindings::typeOf, LinkedHashMap::new, Collectors.toList()));
+        Map<List<String>, List<Finding>> byType = ofKind(Finding.FAILURE, tried)
+                .collect(Collectors.groupingBy(
+                        one -> List.of(one.id(), FindingText.subjectOf(one.text())),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         if (byType.isEmpty()) {
             return List.of(finding(FindingType.NOT_SURVIVED, tried, tried.reason(), List.of()));
         }
         List<JobFinding> findings = new ArrayList<>();
-        byType.forEach((type, own) -> {
+        byType.values().forEach(own -> {
+            FindingType type = typeOf(own.get(0));
             List<Finding> parts =
                     Stream.concat(own.stream(), ofKind(Finding.CAUSE, tried)).toList();
             findings.add(

@@ -11,6 +11,7 @@ import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.read.ReadJob;
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.reports.model.JobFinding.Place;
@@ -40,6 +41,7 @@ public final class JobResults {
     private final Map<String, JobReport> reports = new HashMap<>();
     private final Map<String, TrialOutcome> trials = new HashMap<>();
     private final Map<String, List<DryRun>> dryRuns = new HashMap<>();
+    private final Map<String, List<String>> regressions = new HashMap<>();
     private Optional<Path> root = Optional.empty();
     private Optional<Changes> changes = Optional.empty();
     private Instant lastLine;
@@ -56,7 +58,9 @@ public final class JobResults {
     public synchronized Path root() {
         if (root.isEmpty()) {
             root = Optional.of(Changes.root(host.folder()));
-            changes = repository.isPresent() ? repository.get().changes() : Changes.uncommitted(host.folder());
+            changes = repository.isPresent()
+                    ? repository.get().changed().map(ChangedJobs::changes)
+                    : Changes.uncommitted(host.folder());
         }
         return root.orElseThrow();
     }
@@ -78,6 +82,11 @@ public final class JobResults {
 
     private Place place(Repository listed, int line) {
         return new Place(root().relativize(listed.file().path()).toString(), line);
+    }
+
+    /** Before the job's result, which then has these findings, too. */
+    public synchronized void regressed(JobEntry entry, List<String> texts) {
+        regressions.put(entry.name(), texts);
     }
 
     public void notTried(JobEntry entry, String why) {
@@ -113,7 +122,11 @@ public final class JobResults {
     }
 
     private synchronized void add(JobEntry entry, Supplier<JobReport> report) {
-        pending.put(entry.name(), report);
+        pending.put(entry.name(), () -> findings(entry, List.of())
+                .withChange(
+                        report.get(),
+                        regressions.getOrDefault(entry.name(), List.of()),
+                        repository.filter(listed -> listed.mustCheck(entry)).isPresent()));
         if (repository.isPresent() && !isDryRun) {
             JobReport job = requireNonNull(reports().get(entry.name()));
             lastLine = host.clock().instant();

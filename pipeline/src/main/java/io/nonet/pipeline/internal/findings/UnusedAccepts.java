@@ -84,6 +84,8 @@ record UnusedAccepts(List<JobEntry> jobs, Settings given, Map<String, JobReport>
                 report.findings().stream()
                         .filter(one -> !one.isOfDisturbance() && one.kind() != Kind.WARNING)
                         .allMatch(one -> one.id().equals(id) && !one.isOpen());
+            // Only a change shows it.
+            case REGRESSION -> false;
             case NOT_STARTED, UNSUPPORTED -> hasStarted;
             default -> hasStarted && hasTried(report, accepted, type) && !hasDoubt(report, accepted);
         };

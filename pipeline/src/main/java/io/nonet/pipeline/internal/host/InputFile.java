@@ -10,11 +10,25 @@ import java.nio.file.Path;
 
 /** Reads files that are named on the command line. */
 public final class InputFile {
+    private static final int LARGEST = 8 << 20;
+
     private InputFile() {}
+
+    /** For a search: whoever needs the file says why it cannot be read. */
+    public static String textOrNothing(Path file) {
+        try {
+            return Files.isRegularFile(file) ? text(file) : "";
+        } catch (WrongFileException e) {
+            return "";
+        }
+    }
 
     /** The text of a file. Throws a {@link WrongFileException} if it cannot be read as text. */
     public static String text(Path file) {
         try {
+            if (Files.size(file) > LARGEST) {
+                throw new WrongFileException(file + ": expected at most 8 MB, found more");
+            }
             return TextDecoder.decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
             throw new WrongFileException("There is no file " + file + ".", e);

@@ -1,9 +1,11 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.jobs.internal.settings.WrongSettingException;
-import io.nonet.jobs.internal.values.SecretValues;
+import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.junit.Story;
 import io.nonet.observe.Redaction;
 import io.nonet.observe.VisibleText;
@@ -16,7 +18,7 @@ import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Render;
@@ -45,7 +47,9 @@ import java.util.stream.Stream;
  * @param host in the folder of that file
  * @param topology that of the command line, which has read the file
  * @param given the settings of the command line
- * @param changes those of {@code --changed}, else those that are not committed; empty outside of Git
+ * @param changed by {@code --changed}, else by what is not committed; empty outside of Git
+ * @param isGate whether {@code --changed} was given, so that each change must be checked
+ * @param secrets the texts that all jobs hide
  * @param notes why other jobs are left out
  * @param renders whether render commands run
  */
@@ -56,7 +60,9 @@ public record Repository(
         TopologyChoice topology,
         Settings given,
         List<JobEntry> jobs,
-        Optional<Changes> changes,
+        Optional<ChangedJobs> changed,
+        boolean isGate,
+        Hidden<List<String>> secrets,
         List<String> notes,
         boolean isDryRun,
         boolean renders)
@@ -113,7 +119,9 @@ public record Repository(
             throw e;
         } catch (RuntimeException e) {
             throw switch (ErrorKind.of(e)) {
-                case WRONG_INPUT -> new Refusal(FindingType.CANNOT_RUN, e);
+                case WRONG_INPUT ->
+                    new Refusal(
+                            FindingType.CANNOT_RUN, Redaction.of(secrets.get()).apply(Story.reason(e)));
                 case UNSUPPORTED -> new Refusal(FindingType.UNSUPPORTED, e);
                 default -> e;
             };
@@ -127,6 +135,11 @@ public record Repository(
                 && entry.files().stream().allMatch(path -> lack(path).isEmpty());
     }
 
+    /** Whether the run is green only if it gets to the end of this job. */
+    public boolean mustCheck(JobEntry entry) {
+        return isGate && (passesOver(entry) || changed.orElseThrow().hasChangedFiles(entry));
+    }
+
     private ReadJob readOrThrow(JobEntry entry, OldFiles git) {
         requireFiles(entry);
         List<String> notChecked = new ArrayList<>();
@@ -137,13 +150,15 @@ public record Repository(
         }
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
-                        settings,
-                        entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path))))
+                                settings,
+                                entry.render().isPresent()
+                                        ? render(entry, path, settings)
+                                        : JobPaths.read(path, shown(path)))
+                        .withReading(readingOf(path)))
                 .toList();
         TrialRequest request = request(settings, files, git)
                 .foundInFolder(files.stream().map(JobFile::name).collect(Collectors.toSet()))
-                // Like a render command, a check has the secrets of all jobs in its environment.
-                .secrets(settings.has(TrialKeys.CHECK) ? secrets() : List.of())
+                .secrets(secrets.get())
                 .build();
         return new ReadJob(
                 entry, request, ClusterChoice.of(host, frontend, settings, topology.with(settings)), notChecked);
@@ -161,10 +176,15 @@ public record Repository(
         }
     }
 
+    Reading readingOf(Path jobFile) {
+        return Reading.USUAL.in(FileScope.of(jobFile, host.folder())).hiding(secrets.get());
+    }
+
     /** Stand-ins make up a file that a job reads, but must not hide that a change has removed it. */
     private Optional<String> lack(Path jobFile) {
         return Files.exists(jobFile)
-                ? changes.flatMap(known -> known.removedButReadBy(jobFile))
+                ? changed.flatMap(known ->
+                                known.changes().removedButReadBy(jobFile, FileScope.of(jobFile, host.folder())))
                         .map(removed -> shown(jobFile) + " reads " + shown(removed) + ", which was removed.")
                 : Optional.of(shown(jobFile) + ": no such job file");
     }
@@ -220,16 +240,9 @@ public record Repository(
         } catch (Render.FailedException e) {
             // The command has the environment, and so the secrets of all jobs.
             String reason = JobSettings.apply(settings, new JobFile("", "")).withoutSecrets(Story.reason(e));
-            throw new Refusal(FindingType.RENDER_FAILED, Redaction.of(secrets()).apply(reason));
+            throw new Refusal(
+                    FindingType.RENDER_FAILED, Redaction.of(secrets.get()).apply(reason));
         }
-    }
-
-    /** The texts to hide for the values that any job takes from the environment or from a file. */
-    private List<String> secrets() {
-        return SecretValues.toHide(file.jobs().stream()
-                .flatMap(job -> job.valuesFromElsewhere(host.environment()).stream())
-                .distinct()
-                .toList());
     }
 
     private String shown(Path path) {

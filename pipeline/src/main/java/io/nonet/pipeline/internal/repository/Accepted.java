@@ -3,6 +3,7 @@ package io.nonet.pipeline.internal.repository;
 import io.nonet.scenarios.trial.Disturbance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +25,17 @@ public record Accepted(List<String> findings, List<String> against, String text,
 
     /** Whether it accepts a finding with this id and text. The step is a disturbance, or another step of a job. */
     public boolean covers(String id, String step, String whole) {
-        return findings.contains(id) && coversStep(step) && inOneLine(whole).contains(inOneLine(text));
+        // Neither "service web-2" nor a cause that names "service web" is that subject.
+        boolean isSubject = DISTURBANCES.contains(step)
+                && !text.isEmpty()
+                && FindingText.subjectOf(text).equals(text);
+        return findings.contains(id)
+                && coversStep(step)
+                && (isSubject
+                        ? Pattern.compile("(?i)" + Pattern.quote(text) + "(?![\\w-])")
+                                .matcher(whole.lines().findFirst().orElse(""))
+                                .find()
+                        : inOneLine(whole).contains(inOneLine(text)));
     }
 
     public boolean coversStep(String step) {

@@ -1,22 +1,18 @@
 package io.nonet.pipeline.internal.repository;
 
-import io.nonet.jobs.internal.outline.ReadFiles;
-import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.topology.Topology;
-import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,140 +20,144 @@ import java.util.stream.Stream;
 public final class ChangedJobs {
     private final JobsFile file;
     private final Changes changes;
-    private final Set<Path> jobFiles;
+    private final Set<Path> changed;
+    private final ChangedInputs inputs;
+
+    /** Empty if there was none, or it was wrong. Then no job has passed with it. */
+    private final Optional<JobsFile> old;
 
     public ChangedJobs(JobsFile file, Changes changes) {
         this.file = file;
         this.changes = changes;
-        this.jobFiles =
-                file.jobs().stream().flatMap(job -> job.files().stream()).collect(Collectors.toSet());
+        this.changed = changes.files().stream()
+                .filter(one -> !file.excludes(one))
+                .collect(Collectors.toCollection(TreeSet::new));
+        this.inputs = new ChangedInputs(file, changed);
+        this.old = readOld();
+    }
+
+    private Optional<JobsFile> readOld() {
+        try {
+            return inputs.isChanged(file.path())
+                    ? changes.oldText(file.path()).map(text -> file.withText(text, false))
+                    : Optional.of(file);
+        } catch (WrongFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    public Changes changes() {
+        return changes;
     }
 
     /** Those of these jobs of the file, which may have got more settings. */
     public List<JobEntry> among(List<JobEntry> jobs) {
         Set<String> asBefore = describedAsBefore();
         return jobs.stream()
-                .filter(job -> !asBefore.contains(job.name()) || readsAChange(job))
+                .filter(job -> !asBefore.contains(job.name()) || hasChangedFiles(job))
                 .toList();
     }
 
-    /** The changed job files that belong to no job. */
-    public List<Path> unlisted() {
-        return changes.files().stream()
-                .filter(changed -> changed.startsWith(file.folder()) && !jobFiles.contains(changed))
-                .filter(changed -> JobSearch.isJobFile(changed, true))
+    /** Whether one of its files has changed, or one that it reads. */
+    public boolean hasChangedFiles(JobEntry job) {
+        return inputs.feed(job);
+    }
+
+    /** Its entry before the changes; empty if it had none. */
+    public Optional<JobEntry> before(JobEntry job) {
+        return old.stream()
+                .flatMap(one -> one.jobs().stream())
+                .filter(one -> one.name().equals(job.name()))
+                .findFirst();
+    }
+
+    /** Jobs for what has changed and is in no entry: job files, the files that those read, and files of variables. */
+    public List<JobEntry> unlisted() {
+        Set<Path> listed = file.jobFiles();
+        List<Path> loose = changed.stream()
+                .filter(one -> one.startsWith(file.folder())
+                        && !one.startsWith(file.folder().resolve("runs")))
+                .filter(one -> !listed.contains(one) && Files.exists(one, LinkOption.NOFOLLOW_LINKS))
                 .toList();
+        List<JobEntry> others = Stream.concat(
+                        file.unlisted().stream(), loose.stream().filter(this::isOrWasAJob))
+                .distinct()
+                .map(path -> file.defaults().as("./" + file.shown(path), List.of(path)))
+                .toList();
+        List<JobEntry> found =
+                new ArrayList<>(others.stream().filter(this::needsAJobOfItsOwn).toList());
+        VariableFiles variables = new VariableFiles(
+                Stream.concat(file.jobs().stream(), others.stream()).toList(), changes);
+        loose.forEach(path -> variables.jobWith(path, file.shown(path)).ifPresent(found::add));
+        return found;
+    }
+
+    /** A part of a template is checked with the job that {@code reads} it. What all jobs read does not count. */
+    private boolean needsAJobOfItsOwn(JobEntry job) {
+        JobEntry bare = new JobEntry(
+                job.name(), job.line(), job.files(), Optional.empty(), List.of(), List.of(), Settings.NONE);
+        Path path = job.files().get(0);
+        return inputs.feed(bare)
+                && (JobSearch.isJobFile(path, true)
+                        || file.jobs().stream()
+                                .flatMap(one -> one.reads().stream())
+                                .noneMatch(read -> new FilePattern(file.folder(), read).matches(path)));
+    }
+
+    private boolean isOrWasAJob(Path path) {
+        return JobSearch.isJobFile(path, true) || wasAJob(path);
+    }
+
+    private boolean wasAJob(Path path) {
+        String name = String.valueOf(path.getFileName());
+        // The first spares Git the files that are no jobs by their names.
+        return JobSearch.looksLikeJob(name, "job \"any\" {\n  task \"any\" {}\n}\n")
+                && changes.oldText(path)
+                        .filter(text -> JobSearch.looksLikeJob(name, text))
+                        .isPresent();
+    }
+
+    /** The changes that no job checks, in sentences. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        for (Exclusion excluded : file.exclusions()) {
+            names(changes.files().stream().filter(excluded::has))
+                    .ifPresent(
+                            names -> notes.add("Changed, but excluded: " + names + ". Reason: " + excluded.reason()));
+        }
+        names(changed.stream().filter(one -> one.startsWith(file.folder()) && !Files.exists(one) && wasAJob(one)))
+                .ifPresent(names -> notes.add("Removed job files: " + names + "."));
+        return notes;
+    }
+
+    private Optional<String> names(Stream<Path> files) {
+        return files.map(file::shown).reduce((some, more) -> some + ", " + more);
     }
 
     /** The names of the jobs whose entries and whose cluster are the same in both versions of the file. */
     private Set<String> describedAsBefore() {
-        String text = InputFile.text(file.path());
-        List<Path> configuration = new ArrayList<>();
-        Topology topology = topology(text, file.folder(), configuration::add);
-        Optional<String> old = isChanged(file.path()) ? changes.oldText(file.path()) : Optional.of(text);
-        try {
-            if (old.isEmpty()
-                    || configuration.stream().anyMatch(this::isChanged)
-                    || !topology(old.get(), file.folder(), any -> {}).equals(topology)) {
-                return Set.of();
-            }
-            Set<List<Object>> before = (old.get().equals(text) ? file : file.withText(old.get(), false))
-                    .jobs().stream().map(JobEntry::meaning).collect(Collectors.toSet());
-            return file.jobs().stream()
-                    .filter(job -> before.contains(job.meaning()))
-                    .map(JobEntry::name)
-                    .collect(Collectors.toSet());
-        } catch (TopologyFileException | WrongFileException e) {
-            // The old version was wrong, so no job has passed with it.
+        if (old.isEmpty() || !hasTheSameCluster()) {
             return Set.of();
         }
+        Set<List<Object>> before =
+                old.get().jobs().stream().map(JobEntry::meaning).collect(Collectors.toSet());
+        return file.jobs().stream()
+                .filter(job -> before.contains(job.meaning()))
+                .map(JobEntry::name)
+                .collect(Collectors.toSet());
     }
 
-    private static Topology topology(String text, Path folder, Consumer<Path> configuration) {
-        return TopologyFile.parse("", text, named -> {
-            configuration.accept(folder.resolve(named));
-            return "{}";
-        });
-    }
-
-    private boolean readsAChange(JobEntry job) {
-        Stream<Path> ofSettings = job.settings().all().stream()
-                .flatMap(setting -> setting.paths().stream())
-                .map(Path::of);
-        return Stream.of(
-                                job.files().stream(),
-                                ofSettings,
-                                wordsOf(job).flatMap(word -> resolve(file.folder(), word).stream()))
-                        .flatMap(some -> some)
-                        .anyMatch(this::isChanged)
-                || Stream.concat(
-                                job.reads().stream(),
-                                wordsOf(job).filter(word -> word.matches("[\\w./*?-]*[*?][\\w./*?-]*")))
-                        .map(pattern -> new FilePattern(file.folder(), pattern))
-                        .anyMatch(pattern -> changes.files().stream().anyMatch(pattern::matches))
-                || job.settings().paths(TopologyKeys.CONFIG).stream().anyMatch(this::configuresAChange)
-                || job.files().stream().anyMatch(this::callsForAChange);
-    }
-
-    private boolean configuresAChange(Path topology) {
+    private boolean hasTheSameCluster() {
         List<Path> configuration = new ArrayList<>();
+        Topology topology = ChangedInputs.topology(InputFile.text(file.path()), file.folder(), configuration::add);
         try {
-            topology(InputFile.text(topology), topology.resolveSibling(""), configuration::add);
-        } catch (TopologyFileException | WrongFileException e) {
-            return true;
+            return configuration.stream().noneMatch(inputs::isChanged)
+                    && (!inputs.isChanged(file.path())
+                            || ChangedInputs.topology(
+                                            changes.oldText(file.path()).orElse(""), file.folder(), any -> {})
+                                    .equals(topology));
+        } catch (TopologyFileException e) {
+            return false;
         }
-        return configuration.stream().anyMatch(this::isChanged);
-    }
-
-    /** Any word of a command or a request may be a file, as in {@code -var-file=values.yaml} and {@code @body.json}. */
-    private static Stream<String> wordsOf(JobEntry job) {
-        return Stream.concat(
-                        job.render().stream(),
-                        Stream.of(TrialKeys.CHECK, TrialKeys.REQUEST, TrialKeys.RECORDS, TrialKeys.FROM)
-                                .flatMap(key -> job.settings().texts(key).stream()))
-                .map(text -> text.replaceAll("\\$(PWD|\\{PWD})\"?/", ""))
-                .flatMap(text ->
-                        Stream.of("[\\s=@<>|;&()'\"]+", "['\"]").flatMap(between -> Stream.of(text.split(between, -1))))
-                .filter(word -> !word.matches("[./*]*") && !word.startsWith("/"));
-    }
-
-    /** By {@code file()} and its like. A folder that it may read does not stand for the other jobs in it. */
-    private boolean callsForAChange(Path job) {
-        String text;
-        try {
-            text = InputFile.text(job);
-        } catch (WrongFileException e) {
-            // So that its job says what is wrong.
-            return true;
-        }
-        return ReadFiles.of(text).stream()
-                .flatMap(named -> resolve(job.resolveSibling(""), named).stream())
-                .anyMatch(read -> Files.isDirectory(read)
-                        ? changes.files().stream()
-                                .anyMatch(changed -> changed.startsWith(read)
-                                        && !jobFiles.contains(changed)
-                                        && !changed.equals(file.path())
-                                        && !changed.startsWith(file.folder().resolve("runs")))
-                        : isChanged(read));
-    }
-
-    private static Optional<Path> resolve(Path folder, String named) {
-        try {
-            return Optional.of(folder.resolve(named).normalize());
-        } catch (InvalidPathException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Also if it is a folder with a changed file, is in a changed submodule, or is a link to any of that. */
-    private boolean isChanged(Path path) {
-        List<Path> names = new ArrayList<>(List.of(path.toAbsolutePath().normalize()));
-        try {
-            names.add(path.toRealPath());
-        } catch (IOException expected) {
-            // It was removed, or is a word that names no file.
-        }
-        return names.stream().anyMatch(name -> changes.files().stream()
-                .anyMatch(changed -> changed.startsWith(name) || name.startsWith(changed)));
     }
 }

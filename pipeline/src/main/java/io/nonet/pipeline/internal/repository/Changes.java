@@ -1,8 +1,8 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.pipeline.internal.host.InputFile;
-import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.git.Git.Answer;
@@ -58,6 +58,12 @@ public final class Changes {
                 .normalize();
     }
 
+    public static boolean isTracked(Path file) {
+        return new Git(file.resolveSibling(""), Map.of("GIT_LITERAL_PATHSPECS", "1"))
+                .run("ls-files", "--error-unmatch", "--", String.valueOf(file.getFileName()))
+                .hasSucceeded();
+    }
+
     /**
      * Asks Git. A shallow clone may have no common commit; then all differences from the revision itself count.
      *
@@ -89,26 +95,36 @@ public final class Changes {
         return files;
     }
 
+    /** The commit with which the working tree is compared. */
+    public String base() {
+        return base;
+    }
+
+    public boolean has(Path file) {
+        return files.contains(file);
+    }
+
     /** A file that a job file names in {@code file()}, and that is gone. Empty if the job may expect that. */
-    public Optional<Path> removedButReadBy(Path job) {
-        List<Path> removed = files.stream()
-                .filter(file -> !Files.exists(file) && file.startsWith(job.resolveSibling("")))
-                .toList();
-        try {
-            String text = removed.isEmpty() ? "" : InputFile.text(job).replaceAll("(?m)^\\s*(#|//).*", "");
-            List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
-            return removed.stream()
-                    .filter(file -> read.stream().anyMatch(named -> named.replaceFirst("^\\./", "")
-                            .equals(job.resolveSibling("").relativize(file).toString())))
-                    .findFirst();
-        } catch (WrongFileException e) {
-            // Whoever reads the job says so.
-            return Optional.empty();
-        }
+    public Optional<Path> removedButReadBy(Path job, FileScope scope) {
+        String text = InputFile.textOrNothing(job).replaceAll("(?m)^[ \\t]*(#|//).*", "");
+        List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
+        return read.stream()
+                .map(scope::meanings)
+                .filter(meanings -> meanings.stream().noneMatch(Files::exists))
+                .flatMap(List::stream)
+                .filter(files::contains)
+                .findFirst();
+    }
+
+    /** Whether Git keeps a file out of the repository, as one with secrets. */
+    public boolean ignores(Path file) {
+        return new Git(git.folder(), Map.of())
+                .run("check-ignore", "--quiet", "--", file.toString())
+                .hasSucceeded();
     }
 
     /** Empty if that commit does not have the file. */
-    Optional<String> oldText(Path file) {
+    public Optional<String> oldText(Path file) {
         Answer old = git.run("cat-file", "blob", base + ":" + git.folder().relativize(file));
         return Optional.of(old.output().replaceFirst("^\\uFEFF", "")).filter(any -> old.hasSucceeded());
     }

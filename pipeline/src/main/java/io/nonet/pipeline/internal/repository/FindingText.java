@@ -2,8 +2,10 @@ package io.nonet.pipeline.internal.repository;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Takes the texts of findings apart, so that accepting one error does not accept the next. */
 public final class FindingText {
@@ -12,10 +14,27 @@ public final class FindingText {
 
     private static final String LONGEST_PART = "^(.{160}\\S*) .*";
 
+    /** How a list of the reasons why a job cannot run begins each. */
+    private static final String ITEM = "\n  - ";
+
+    private static final Pattern SUBJECT = Pattern.compile("(?i)\\b(?:service|group|task) [\\w.-]*\\w");
+
     private FindingText() {}
 
-    /** One text for each error of Nomad's parser. Other lines stay with the error before them, or with the first. */
+    /** What a failure in a disturbance is about, such as {@code service web}; empty if its first line does not say. */
+    public static String subjectOf(String text) {
+        return SUBJECT.matcher(text.lines().findFirst().orElse(""))
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** One text for each reason in a list, or for each error of Nomad's parser. Other lines stay with the error before them, or with the first. */
     public static List<String> errors(String whole) {
+        if (whole.contains(" cannot run:" + ITEM)) {
+            return Stream.of(whole.split(ITEM, -1)).skip(1).toList();
+        }
         List<String> errors = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         for (String line : whole.split("\n", -1)) {

@@ -2,13 +2,11 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Setting.Given;
-import io.nonet.jobs.internal.settings.Setting.Source;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +39,11 @@ public record JobEntry(
         return new JobEntry(name, line, files, render, reads, accepted, settings.with(particular));
     }
 
+    /** The same settings for another job. */
+    JobEntry as(String otherName, List<Path> otherFiles) {
+        return new JobEntry(otherName, line, otherFiles, render, reads, accepted, settings);
+    }
+
     /**
      * Its settings with the values that they take from the environment and from files.
      *
@@ -53,7 +56,7 @@ public record JobEntry(
                         + " is not set. Line " + setting.line() + " of nonet.yaml takes a value from it.")));
     }
 
-    private static Optional<String> value(Given given, Map<String, String> environment) {
+    static Optional<String> value(Given given, Map<String, String> environment) {
         return switch (given.source()) {
             case TEXT -> Optional.of(given.text());
             case FILE -> Optional.of(InputFile.text(Path.of(given.text())).replaceFirst("\\r?\\n\\z", ""));
@@ -61,23 +64,6 @@ public record JobEntry(
             case ENVIRONMENT ->
                 Optional.ofNullable(environment.get(given.text())).filter(value -> !value.isEmpty());
         };
-    }
-
-    /** Those of the environment and of files that are there. */
-    public List<String> valuesFromElsewhere(Map<String, String> environment) {
-        List<String> values = new ArrayList<>();
-        for (Setting setting : settings.all()) {
-            for (Given given : setting.values()) {
-                try {
-                    value(given, environment)
-                            .filter(any -> given.source() != Source.TEXT)
-                            .ifPresent(values::add);
-                } catch (WrongFileException expected) {
-                    // Then nobody has read it.
-                }
-            }
-        }
-        return values;
     }
 
     /** Equal for entries that differ only in their lines and reasons. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +25,16 @@ import java.util.stream.Stream;
  * @param name for messages
  * @param keys those that it was read with
  * @param jobs in their order
+ * @param defaults a job without a name and without files
  */
-public record JobsFile(Path path, String name, List<Key> keys, List<JobEntry> jobs) {
+public record JobsFile(
+        Path path, String name, List<Key> keys, List<JobEntry> jobs, JobEntry defaults, List<Exclusion> exclusions) {
     public static final int MOST_JOBS = 2000;
 
     public JobsFile {
         keys = List.copyOf(keys);
         jobs = List.copyOf(jobs);
+        exclusions = List.copyOf(exclusions);
     }
 
     /**
@@ -43,7 +47,8 @@ public record JobsFile(Path path, String name, List<Key> keys, List<JobEntry> jo
         try {
             // Git knows no other name of its folder.
             Path real = path.resolveSibling("").toRealPath().resolve(String.valueOf(path.getFileName()));
-            return new JobsFile(real, name, keys, List.of()).withText(text, true);
+            JobEntry none = new JobEntry("", 1, List.of(), Optional.empty(), List.of(), List.of(), Settings.NONE);
+            return new JobsFile(real, name, keys, List.of(), none, List.of()).withText(text, true);
         } catch (IOException e) {
             throw new WrongFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
         }
@@ -73,7 +78,7 @@ public record JobsFile(Path path, String name, List<Key> keys, List<JobEntry> jo
                 all.add(entry(job.name, job.files.stream().distinct().toList(), read.defaults, job));
             }
             for (Path file : found(job, isCurrent)) {
-                if (taken.add(file)) {
+                if (read.exclusions.stream().noneMatch(excluded -> excluded.has(file)) && taken.add(file)) {
                     String relative = folder().relativize(file).toString();
                     String shorter = JobSearch.withoutEndings(relative);
                     all.add(entry(names.add(shorter) ? shorter : "./" + relative, List.of(file), read.defaults, job));
@@ -83,7 +88,32 @@ public record JobsFile(Path path, String name, List<Key> keys, List<JobEntry> jo
                 throw wrong(job.line, "jobs: expected at most " + MOST_JOBS + ", found more");
             }
         }
-        return new JobsFile(path, name, keys, all);
+        return new JobsFile(
+                path, name, keys, all, entry("", List.of(), read.defaults, new Block("", 1)), read.exclusions);
+    }
+
+    boolean excludes(Path file) {
+        return exclusions.stream().anyMatch(excluded -> excluded.has(file));
+    }
+
+    /** A path from its folder. */
+    String shown(Path file) {
+        return folder().relativize(file).toString();
+    }
+
+    Set<Path> jobFiles() {
+        return jobs.stream()
+                .flatMap(job -> job.files().stream())
+                .flatMap(file -> ChangedInputs.namesOf(file).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** The job files in and below its folder that it neither has in a job nor excludes. */
+    public List<Path> unlisted() {
+        Set<Path> listed = jobFiles();
+        return JobSearch.alsoDamaged(folder()).stream()
+                .filter(file -> !listed.contains(file) && !excludes(file))
+                .toList();
     }
 
     private List<Path> found(Block job, boolean mustMatch) {

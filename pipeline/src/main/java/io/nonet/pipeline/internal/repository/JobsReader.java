@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads the keys {@code defaults} and {@code jobs} of {@code nonet.yaml}, strictly and from top to bottom. For one use. */
+/** Reads the keys {@code defaults}, {@code jobs} and {@code exclude} of {@code nonet.yaml}, strictly and from top to bottom. For one use. */
 final class JobsReader {
     private static final int LONGEST_NAME = 200;
 
@@ -31,6 +31,7 @@ final class JobsReader {
 
     final Block defaults = new Block("", 1);
     final List<Block> jobs = new ArrayList<>();
+    final List<Exclusion> exclusions = new ArrayList<>();
 
     /** The defaults, or one entry of {@code jobs}, as it is written. */
     static final class Block {
@@ -65,9 +66,11 @@ final class JobsReader {
                         new WrongFileException(file + ":" + line + ":" + column + ": " + broken.getMessage(), broken));
         this.folder = folder;
         this.keys = keys;
+        Value exclusion = yaml.inLine(any -> exclusion());
         yaml.document(yaml.entries("a mapping of keys to values", key -> switch (key) {
             case "defaults" -> yaml.orNothing(yaml.mapping(common(defaults)), () -> {});
             case "jobs" -> yaml.entries("a name for each job, such as web: {files: web.nomad}", this::job);
+            case "exclude" -> yaml.orNothing(yaml.oneOrList(exclusion, exclusion), () -> {});
             default -> yaml.anything();
         }));
     }
@@ -184,6 +187,23 @@ final class JobsReader {
             }
             done.accept(new Accepted(
                     findings, against, text.toString(), reason.toString().strip(), line));
+        });
+    }
+
+    private Value exclusion() {
+        List<FilePattern> files = new ArrayList<>();
+        StringBuilder reason = new StringBuilder();
+        Map<String, Value> parts = new LinkedHashMap<>();
+        parts.put("files", texts(text -> files.add(new FilePattern(folder, pattern(text)))));
+        parts.put("reason", yaml.textOrNothing(reason::append));
+        return yaml.then(yaml.oneOrMapping(yaml.anything(), yaml.mapping(parts)), () -> {
+            if (files.isEmpty() || reason.toString().isBlank()) {
+                throw new TopologyException(
+                        "exclude",
+                        "an entry such as {files: old/, reason: They are not deployed.}",
+                        files.isEmpty() ? "no key files" : "no reason");
+            }
+            exclusions.add(new Exclusion(files, reason.toString().strip()));
         });
     }
 

@@ -1,0 +1,181 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.trial.internal.git.Git;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pull requests in a dry run with stand-ins, which Nomad's own parser reads. Each job has one change, and is named after it. */
+class GateIT {
+    private static final String JOB = """
+            variable "count" { default = 1 }
+            variable "level" {}
+            variable "from_ci" {}
+            job "web" {
+              group "web" {
+                count = var.count
+                network {
+                  port "http" {}
+                }
+                task "web" {
+                  driver = "docker"
+                  config {
+                    image = "example/web:1"
+                    ports = ["http"]
+                  }
+                  env {
+                    PORT = "${NOMAD_PORT_http}"
+                    OLD  = file("never-there")
+                  }
+                  template {
+                    destination = "local/app.conf"
+                    data        = file("app.conf")
+                  }
+                }
+              }
+            }
+            """;
+
+    private static final String PLAIN = """
+            job "plain" {
+              task "plain" {
+                driver = "exec"
+                config { command = "true" }
+                env { A = "a" }
+              }
+            }
+            """;
+
+    /** The job, its file, the old and the new text, and the findings. */
+    private static final String CHANGES = """
+            new-tag       | job.nomad | web:1            | web:2                       |
+            new-key       | app.conf  | end              | {{ key "other/thing" }}     |
+            from-root     | job.nomad | "app.conf"       | "from-root/app.conf"        |
+            through-dots  | job.nomad | "app.conf"       | "../new-tag/app.conf"       |
+            ignored-file  | job.nomad | never-there      | my.secret                   |
+            file-typo     | job.nomad | "app.conf"       | "ap.conf"                   | regression
+            outside       | job.nomad | "app.conf"       | "../.git/HEAD"              | regression
+            no-default    | job.nomad | default = 1      | type = number               | regression
+            no-value      | job.vars  | level            | # level                     | regression
+            no-key        | job.keys  | app/given        | app/unused                  | regression
+            other-key     | app.conf  | app/given        | web/settings                | regression
+            key-typo      | app.conf  | app/absent       | app/absnet                  | regression
+            port-typo     | job.nomad | PORT_http        | PORT_htp                    | regression
+            driver-typo   | job.nomad | docker           | dokcer                      | cannot-run
+            option        | job.nomad | ports            | publish                     | cannot-run
+            template      | app.conf  | end              | {{ end }}                   | cannot-run
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void failsTheHarmfulChangesAndNoOthers() throws Exception {
+        List<String[]> changes =
+                CHANGES.lines().map(line -> line.split(" *\\| *", -1)).toList();
+        StringBuilder jobs = new StringBuilder("defaults: {stand-ins: true}\njobs:\n");
+        for (String name : Stream.concat(changes.stream().map(change -> change[0]), Stream.of("removed"))
+                .toList()) {
+            write(name + "/job.nomad", JOB);
+            write(name + "/job.vars", "level = 1\n");
+            write(name + "/job.keys", "app/given=1\n");
+            write(name + "/app.conf", "{{ key \"app/given\" }} {{ key \"app/absent\" }} end");
+            jobs.append(
+                    "  %s: {files: %<s/job.nomad, var-file: %<s/job.vars, key-file: %<s/job.keys}\n".formatted(name));
+        }
+        String hcl1 = PLAIN.replace("A =", "\"a.b\" =");
+        write("nonet.yaml", jobs.toString());
+        write(".gitignore", "*.secret");
+        write("old.nomad", hcl1);
+        write("older.nomad", PLAIN);
+        commit();
+
+        Map<String, String> expected = new HashMap<>(Map.of(
+                "removed",
+                "cannot-run",
+                "./old.nomad",
+                "",
+                "./older.nomad",
+                "regression",
+                "./deep.nomad",
+                "cannot-run"));
+        Files.delete(folder.resolve("removed/app.conf"));
+        write("old.nomad", hcl1.replace("true", "date"));
+        write("older.nomad", hcl1);
+        write("deep.nomad", PLAIN + "locals { a = " + "[".repeat(100_000) + "]".repeat(100_000) + " }");
+        for (String[] change : changes) {
+            String file = change[0] + "/" + change[1];
+            write(file, Files.readString(folder.resolve(file)).replace(change[2], change[3]));
+            expected.put(change[0], change[4]);
+        }
+        Path output = failing("try", "--dry-run", "--changed", "HEAD", "--json", "--markdown", "summary.md");
+
+        Map<String, String> found = new HashMap<>();
+        new ObjectMapper()
+                .readTree(output.toFile())
+                .path("jobs")
+                .forEach(job -> found.put(
+                        job.path("name").asText(),
+                        String.join(" ", job.path("findings").findValuesAsText("id"))));
+        assertThat(found).containsExactlyInAnyOrderEntriesOf(expected);
+        assertThat(folder.resolve("summary.md")).content().contains("other/thing");
+    }
+
+    @Test
+    void aJobThatReadsTheSecretOfAnotherDoesNotGiveItAway() throws Exception {
+        String secret = "hunter2-of-another-job";
+        write("password", secret);
+        write("reads.nomad", PLAIN.replace("\"exec\"", "file(\"password\")"));
+        write("plain.nomad", PLAIN);
+        write("nonet.yaml", """
+                jobs:
+                  owner: {files: plain.nomad, key: {a: {file: password}}}
+                  reads: {files: reads.nomad}
+                  rendered: {files: plain.nomad, render: 'sed "s/driver/$(cat password)/" plain.nomad'}
+                """);
+
+        Path output =
+                failing("try", "reads", "rendered", "--dry-run", "--render", "--json", "--sarif", "a", "--junit", "b");
+
+        assertThat(List.of(output, folder.resolve("a"), folder.resolve("b")))
+                .allSatisfy(
+                        file -> assertThat(file).content().contains("redacted").doesNotContain(secret));
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    private void commit() {
+        Git git = new Git(folder, Map.of("GIT_CONFIG_GLOBAL", "/dev/null"));
+        assertThat(List.of(
+                        git.run("init"),
+                        git.run("add", "."),
+                        git.run(
+                                "-c",
+                                "user.name=Test",
+                                "-c",
+                                "user.email=test@example.com",
+                                "commit",
+                                "--message=all")))
+                .allMatch(Git.Answer::hasSucceeded);
+    }
+
+    private Path failing(String... arguments) throws IOException, InterruptedException {
+        TestingCommand command = TestingCommand.start(folder, arguments);
+        command.requireExit(ExitCode.FAILED, Duration.ofMinutes(10));
+        return command.output();
+    }
+}

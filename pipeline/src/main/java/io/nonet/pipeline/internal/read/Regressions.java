@@ -1,0 +1,169 @@
+package io.nonet.pipeline.internal.read;
+
+import io.nonet.jobs.internal.outline.FileScope;
+import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.jobs.internal.settings.Setting;
+import io.nonet.jobs.internal.settings.Setting.Given;
+import io.nonet.jobs.internal.settings.Setting.Source;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.settings.WrongSettingException;
+import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.repository.ChangedJobs;
+import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobSettings;
+import io.nonet.trial.internal.git.OldFiles;
+import io.nonet.trial.internal.git.TemporaryFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Compares a changed job with its base, so that what Nonet makes up or tolerates does not hide what the change has taken away. */
+public final class Regressions {
+    private final Repository repository;
+    private final ChangedJobs changed;
+    private final Changes changes;
+    private final JobEntry entry;
+    private final Function<JobFile, AdaptedJob> parser;
+
+    private Regressions(Repository repository, JobEntry entry, Function<JobFile, AdaptedJob> parser) {
+        this.repository = repository;
+        this.changed = repository.changed().orElseThrow();
+        this.changes = changed.changes();
+        this.entry = entry;
+        this.parser = parser;
+    }
+
+    /** What is compared of a job. */
+    private record Version(boolean isHcl1, List<Inputs> inputs) {
+        Version(AdaptedJob job) {
+            this(job.substitutes().madeUp().contains(MadeUp.HCL1), Inputs.of(job));
+        }
+    }
+
+    /** A sentence for each. None if the job cannot be parsed, which is a finding of its own. */
+    public static List<String> of(Repository repository, ReadJob job, Function<JobFile, AdaptedJob> parser) {
+        if (!repository.isGate()
+                && repository
+                        .changed()
+                        .filter(known -> known.hasChangedFiles(job.entry()))
+                        .isEmpty()) {
+            return List.of();
+        }
+        Regressions search = new Regressions(repository, job.entry(), parser);
+        List<JobFile> files = JobFile.together(job.request().files());
+        List<String> found = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++) {
+            JobFile file = files.get(i);
+            try {
+                search.of(job.entry().files().get(i), parser.apply(file))
+                        .forEach(words -> found.add(file.withoutSecrets(file.name() + ": " + words + ".")));
+            } catch (JobFileException e) {
+                return List.of();
+            }
+        }
+        return found;
+    }
+
+    /** @param path its file, or its template */
+    private List<String> of(Path path, AdaptedJob job) {
+        Optional<String> oldText = changes.oldText(path);
+        // Outside of a gate a file that was never committed is no change: nonet init has just described it.
+        if (oldText.isEmpty() && !repository.isGate()) {
+            return List.of();
+        }
+        List<String> found = new ArrayList<>(lostFiles(path, oldText.orElse(""), job));
+        Version now = new Version(job);
+        if (!now.isHcl1()
+                && now.inputs().stream().allMatch(kind -> kind.lacking().isEmpty())) {
+            return found;
+        }
+        Optional<Version> old = oldText.isEmpty() || entry.render().isPresent() ? Optional.empty() : before(path);
+        if (now.isHcl1() && old.map(one -> !one.isHcl1()).orElse(oldText.isEmpty())) {
+            found.add("it needs " + MadeUp.HCL1 + ". Run nomad job validate to see why");
+        }
+        List<Inputs> former = old.map(Version::inputs).orElse(List.of());
+        for (int kind = 0; kind < former.size(); kind++) {
+            found.addAll(now.inputs().get(kind).lostSince(former.get(kind)));
+        }
+        return found;
+    }
+
+    /** A repository has all files of its jobs, except those that it ignores. */
+    private List<String> lostFiles(Path path, String oldText, AdaptedJob job) {
+        List<String> added = new ArrayList<>(ReadFiles.of(InputFile.textOrNothing(path)));
+        added.removeAll(ReadFiles.of(oldText));
+        FileScope scope = job.file().reading().scopeOf(path);
+        List<String> found = new ArrayList<>();
+        for (String named : ReadFiles.of(job.file().hcl())) {
+            if (job.substitutes().madeUp().contains(job.file().withoutSecrets(MadeUp.file(named)))) {
+                List<Path> meanings = scope.meanings(named);
+                if (meanings.stream().anyMatch(changes::has)
+                        || (added.contains(named) && meanings.stream().noneMatch(changes::ignores))) {
+                    found.add("it reads \"" + named + "\", which is not in the repository");
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The job of that file in the base, with the settings that it had there. Empty if it could not be read then. */
+    private Optional<Version> before(Path path) {
+        JobEntry old = changed.before(entry)
+                .map(one -> one.with(repository.given().all()))
+                .orElse(entry);
+        try (OldFiles git = new OldFiles();
+                TemporaryFolder copies = new TemporaryFolder("nonet-base")) {
+            Settings settings = withOldFiles(old.resolved(repository.host().environment()), copies.path);
+            List<JobFile> files = Stream.concat(
+                            Stream.of(path), old.files().stream().filter(Files::exists))
+                    .distinct()
+                    .map(one -> JobSettings.apply(settings, JobFile.read(one)).withReading(repository.readingOf(one)))
+                    .toList();
+            return Optional.of(parser.apply(JobFile.together(git.inRevision(changes.base(), files))
+                            .get(0)))
+                    .map(Version::new);
+        } catch (JobFileException | WrongFileException | WrongSettingException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Settings withOldFiles(Settings settings, Path copies) throws IOException {
+        List<Setting> all = new ArrayList<>();
+        for (Setting setting : settings.all()) {
+            List<Given> values = new ArrayList<>();
+            for (Given given : setting.values()) {
+                values.add(
+                        setting.key().isPath()
+                                ? new Given(
+                                        given.name(),
+                                        Source.TEXT,
+                                        asItWas(Path.of(given.text()), copies).toString())
+                                : given);
+            }
+            all.add(new Setting(setting.key(), setting.line(), values));
+        }
+        return Settings.NONE.with(all);
+    }
+
+    private Path asItWas(Path file, Path copies) throws IOException {
+        return changes.has(file.toAbsolutePath())
+                ? Files.writeString(
+                        Files.createTempFile(copies, "", "-" + file.getFileName()),
+                        changes.oldText(file.toAbsolutePath()).orElse(""))
+                : file;
+    }
+}
