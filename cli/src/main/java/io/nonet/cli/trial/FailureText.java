@@ -79,8 +79,13 @@ final class FailureText {
                 : key(one, one.advice().get(0));
     }
 
+    /** One type may have several reasons. Words without a number name no instance and no time, so they differ only by that. */
     private static List<?> key(JobTried one, Finding finding) {
-        return List.of(Survival.job(one), finding.id(), finding.location());
+        return List.of(
+                Survival.job(one),
+                finding.id(),
+                finding.location(),
+                finding.text().matches("\\D*") ? finding.text() : "");
     }
 
     /** Each round has other instances and times in its words. A verbose result tells them all. */

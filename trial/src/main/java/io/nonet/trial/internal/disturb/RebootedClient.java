@@ -24,6 +24,10 @@ final class RebootedClient implements Disturber {
 
     @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
+        if (group.isSystem() && !group.isBatch()) {
+            return Optional.of(
+                    Occasion.toRun("nothing reschedules an instance of " + group + " that its client cannot restore"));
+        }
         return Occasion.ofStart(group).map(Occasion::toRun);
     }
 

@@ -29,12 +29,12 @@ class FileChoiceTest {
             service | "'Tasks':[{'Artifacts':[{'GetterSource':'https://example.com/a.zip'}]}]"            | lost-artifacts                  |
             service | "'Tasks':[{}],'ReschedulePolicy':{'Unlimited':false,'Attempts':1}"                  | crashing-task                   |
             service | "'Tasks':[{'RestartPolicy':{'Mode':'delay','Interval':86400000000000}}]"            | crashing-task                   |
-            system  | "'Tasks':[{}]"                                                                      | crashing-task                   |
-            system  | "'Tasks':[{'RestartPolicy':{'Mode':'delay'}}]"                                      |                                 |
+            system  | "'Tasks':[{}]"                                                                      | rebooted-client crashing-task   |
+            system  | "'Tasks':[{'RestartPolicy':{'Mode':'delay'}}]"                                      | rebooted-client                 |
             service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http'}]}]"                            |                                 | hung-task
             service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]" | hung-task                       |
             service | "'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]"              |                                 |
-            system  | "'Tasks':[{'RestartPolicy':{'Attempts':4,'Interval':60000000000}}]"                 |                                 |
+            system  | "'Tasks':[{'RestartPolicy':{'Attempts':4,'Interval':60000000000}}]"                 | rebooted-client                 |
             service | "'Tasks':[{}],'ReschedulePolicy':{'Unlimited':false,'Attempts':3,'Interval':120000000000}" |                          |
             batch   | "'Tasks':[{'Templates':[{'EmbeddedTmpl':'{{ key `a` }}'}]}]"                        |                                 |
             """)
