@@ -2,6 +2,7 @@ package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.trial.internal.git.Git;
@@ -130,6 +131,27 @@ class GateIT {
                         String.join(" ", job.path("findings").findValuesAsText("id"))));
         assertThat(found).containsExactlyInAnyOrderEntriesOf(expected);
         assertThat(folder.resolve("summary.md")).content().contains("other/thing");
+    }
+
+    @Test
+    void comparesAJobThatHasMovedWithWhatItWas() throws Exception {
+        write("nonet.yaml", "jobs: {all: {each: ., stand-ins: true}}");
+        write("web/job.nomad", JOB);
+        write("web/app.conf", "");
+        commit();
+        write("web/job.nomad", JOB.replace("default = 1", ""));
+        assertThat(new Git(folder, Map.of())
+                        .run("mv", "web/job.nomad", "web.nomad")
+                        .hasSucceeded())
+                .isTrue();
+
+        JsonNode result = new ObjectMapper()
+                .readTree(failing("try", "--dry-run", "--changed", "HEAD", "--json")
+                        .toFile());
+
+        assertThat(result.at("/jobs/0/findings").findValuesAsText("text"))
+                .satisfiesExactly(text -> assertThat(text).contains("app.conf"), text -> assertThat(text)
+                        .contains("count"));
     }
 
     @Test

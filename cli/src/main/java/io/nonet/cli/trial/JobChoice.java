@@ -90,7 +90,8 @@ final class JobChoice extends CommandOptions {
                     + jobs.size() + " of " + HumanText.count(all, "job") + ".");
             if (!unlisted.isEmpty()) {
                 notes.add("In no entry of " + file.name() + ", and tried all the same: "
-                        + Phrases.some(unlisted.stream().map(JobEntry::name).toList()) + ".");
+                        + Phrases.some(unlisted.stream().map(JobEntry::name).toList())
+                        + ". For other settings give them entries, or exclude them.");
             }
             notes.addAll(changed.orElseThrow().notes());
         } else if (names.isEmpty()) {

@@ -127,6 +127,13 @@ class JobChoiceTest {
     }
 
     @Test
+    void takesTheJobWhoseLinkHasLostItsTarget() throws IOException {
+        Files.delete(repository.folder.resolve("real/target.nomad"));
+
+        assertThat(repository.chosenNames("--changed", "base")).containsExactly("linked");
+    }
+
+    @Test
     void anExcludedFileIsNamedWithItsReasonAndNotTried() {
         repository.write("nonet.yaml", FILE + "exclude: {files: [jobs/new.nomad, t.tpl], reason: Drafts}");
         repository.jobs("jobs/new.nomad");

@@ -191,7 +191,7 @@ public final class Pipeline implements AutoCloseable {
                     Parallel.forEach(Parser.AT_ONCE, alike, job -> {
                         if (list instanceof Repository repository) {
                             results.regressed(
-                                    job.entry(), Regressions.of(repository, job, file -> parser.read(file, base)));
+                                    job.entry(), Regressions.of(repository, job, git, file -> parser.read(file, base)));
                         }
                         step.accept(job, parser);
                     });

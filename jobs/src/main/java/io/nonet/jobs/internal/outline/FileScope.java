@@ -3,11 +3,13 @@ package io.nonet.jobs.internal.outline;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +51,18 @@ public record FileScope(Path root, List<Path> folders) {
                 copy,
                 folders.stream()
                         .map(folder -> copy.resolve(root.relativize(folder)))
+                        .toList());
+    }
+
+    /** The same with those folders first from which a job file reads such a file. */
+    public FileScope preferring(String hcl, Predicate<Path> which) {
+        List<String> named = ReadFiles.of(hcl);
+        return new FileScope(
+                root,
+                folders.stream()
+                        .sorted(Comparator.comparing(folder -> named.stream()
+                                .flatMap(path -> resolve(folder, path).stream())
+                                .noneMatch(which)))
                         .toList());
     }
 

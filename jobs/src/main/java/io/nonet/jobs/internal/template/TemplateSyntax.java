@@ -55,15 +55,17 @@ public final class TemplateSyntax {
         Token first = action.get(0);
         if (OPENING.contains(first.text())) {
             open.push(first);
-            if (action.size() == 1) {
-                wrong("no value for the " + first.text(), first.start());
-            }
+
         } else if (first.text().matches("else|end") && open.isEmpty()) {
             wrong("an " + first.text() + " outside of any block", first.start());
         } else if (first.text().equals("end")) {
             open.pop();
         }
         List<String> words = action.stream().map(Token::text).toList();
+        String last = words.get(words.size() - 1);
+        if (OPENING.contains(last) || last.matches(":?=")) {
+            wrong("no value after " + last, first.start());
+        }
         // Its parser takes an assignment for a declaration, too.
         variables.addAll(words.subList(0, Math.max(0, Math.max(words.lastIndexOf(":="), words.lastIndexOf("=")))));
         action.forEach(this::read);
@@ -77,6 +79,8 @@ public final class TemplateSyntax {
         char first = word.charAt(0);
         if (first == '"' && (word.length() == 1 || !word.endsWith("\""))) {
             wrong("a text that is not closed", token.start());
+        } else if (word.matches("'[^\\\\]{3,}'")) {
+            wrong("a text in single quotes", token.start());
         } else if (first == '{' || first == '}') {
             wrong("a brace within an action", token.start());
         } else if (first == '$' && !variables.contains(word)) {

@@ -30,6 +30,8 @@ class TemplateSyntaxTest {
                 "{{ key \"a\" } {{ . }}",
                 "{{ key \"a }}\n}}",
                 "{{ else }}",
+                "{{ env 'HOME' }}",
+                "{{ if . }}{{ else if }}{{ end }}",
                 "{{ if }}{{ end }}",
                 "{{ $labels.job }}",
                 "{{ (len . }}"

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.read;
 
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Setting.Given;
 import io.nonet.jobs.internal.settings.Setting.Source;
@@ -18,7 +19,6 @@ import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.JobSettings;
 import io.nonet.trial.internal.git.OldFiles;
-import io.nonet.trial.internal.git.TemporaryFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Compares a changed job with its base, so that what Nonet makes up or tolerates does not hide what the change has taken away. */
@@ -35,9 +36,11 @@ public final class Regressions {
     private final ChangedJobs changed;
     private final Changes changes;
     private final JobEntry entry;
+    private final OldFiles git;
     private final Function<JobFile, AdaptedJob> parser;
 
-    private Regressions(Repository repository, JobEntry entry, Function<JobFile, AdaptedJob> parser) {
+    private Regressions(Repository repository, JobEntry entry, OldFiles git, Function<JobFile, AdaptedJob> parser) {
+        this.git = git;
         this.repository = repository;
         this.changed = repository.changed().orElseThrow();
         this.changes = changed.changes();
@@ -53,7 +56,8 @@ public final class Regressions {
     }
 
     /** A sentence for each. None if the job cannot be parsed, which is a finding of its own. */
-    public static List<String> of(Repository repository, ReadJob job, Function<JobFile, AdaptedJob> parser) {
+    public static List<String> of(
+            Repository repository, ReadJob job, OldFiles git, Function<JobFile, AdaptedJob> parser) {
         if (!repository.isGate()
                 && repository
                         .changed()
@@ -61,7 +65,7 @@ public final class Regressions {
                         .isEmpty()) {
             return List.of();
         }
-        Regressions search = new Regressions(repository, job.entry(), parser);
+        Regressions search = new Regressions(repository, job.entry(), git, parser);
         List<JobFile> files = JobFile.together(job.request().files());
         List<String> found = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
@@ -78,7 +82,7 @@ public final class Regressions {
 
     /** @param path its file, or its template */
     private List<String> of(Path path, AdaptedJob job) {
-        Optional<String> oldText = changes.oldText(path);
+        Optional<String> oldText = changes.oldText(changes.former(path));
         // Outside of a gate a file that was never committed is no change: nonet init has just described it.
         if (oldText.isEmpty() && !repository.isGate()) {
             return List.of();
@@ -105,13 +109,17 @@ public final class Regressions {
         List<String> added = new ArrayList<>(ReadFiles.of(InputFile.textOrNothing(path)));
         added.removeAll(ReadFiles.of(oldText));
         FileScope scope = job.file().reading().scopeOf(path);
+        FileScope formerScope =
+                FileScope.of(changes.former(path), repository.host().folder());
         List<String> found = new ArrayList<>();
         for (String named : ReadFiles.of(job.file().hcl())) {
             if (job.substitutes().madeUp().contains(job.file().withoutSecrets(MadeUp.file(named)))) {
-                List<Path> meanings = scope.meanings(named);
-                if (meanings.stream().anyMatch(changes::has)
-                        || (added.contains(named) && meanings.stream().noneMatch(changes::ignores))) {
-                    found.add("it reads \"" + named + "\", which is not in the repository");
+                boolean wasThere =
+                        formerScope.meanings(named).stream().anyMatch(one -> changes.has(one) || Files.exists(one));
+                if (wasThere
+                        || (added.contains(named)
+                                && scope.meanings(named).stream().noneMatch(changes::ignores))) {
+                    found.add("it reads \"" + named + "\", which does not exist");
                 }
             }
         }
@@ -123,17 +131,21 @@ public final class Regressions {
         JobEntry old = changed.before(entry)
                 .map(one -> one.with(repository.given().all()))
                 .orElse(entry);
-        try (OldFiles git = new OldFiles();
-                TemporaryFolder copies = new TemporaryFolder("nonet-base")) {
-            Settings settings = withOldFiles(old.resolved(repository.host().environment()), copies.path);
-            List<JobFile> files = Stream.concat(
-                            Stream.of(path), old.files().stream().filter(Files::exists))
+        try {
+            Reading reading = repository.readingOf(changes.former(path));
+            FileScope scope = reading.scopeOf(path);
+            Path tree = git.tree(changes.base(), scope.root());
+            UnaryOperator<Path> inTree = file -> tree.resolve(scope.root().relativize(changes.former(file)));
+            // The tree lacks the files that Git ignores.
+            Settings settings = withFiles(
+                    old.resolved(repository.host().environment()),
+                    file -> changes.has(file) ? inTree.apply(file) : file);
+            List<JobFile> files = Stream.concat(Stream.of(path), old.files().stream())
+                    .map(inTree)
                     .distinct()
-                    .map(one -> JobSettings.apply(settings, JobFile.read(one)).withReading(repository.readingOf(one)))
+                    .map(one -> JobSettings.apply(settings, JobFile.read(one)).withReading(reading.in(scope.in(tree))))
                     .toList();
-            return Optional.of(parser.apply(JobFile.together(git.inRevision(changes.base(), files))
-                            .get(0)))
-                    .map(Version::new);
+            return Optional.of(new Version(parser.apply(JobFile.together(files).get(0))));
         } catch (JobFileException | WrongFileException | WrongSettingException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -141,29 +153,20 @@ public final class Regressions {
         }
     }
 
-    private Settings withOldFiles(Settings settings, Path copies) throws IOException {
-        List<Setting> all = new ArrayList<>();
-        for (Setting setting : settings.all()) {
-            List<Given> values = new ArrayList<>();
-            for (Given given : setting.values()) {
-                values.add(
-                        setting.key().isPath()
-                                ? new Given(
-                                        given.name(),
-                                        Source.TEXT,
-                                        asItWas(Path.of(given.text()), copies).toString())
-                                : given);
-            }
-            all.add(new Setting(setting.key(), setting.line(), values));
-        }
-        return Settings.NONE.with(all);
-    }
-
-    private Path asItWas(Path file, Path copies) throws IOException {
-        return changes.has(file.toAbsolutePath())
-                ? Files.writeString(
-                        Files.createTempFile(copies, "", "-" + file.getFileName()),
-                        changes.oldText(file.toAbsolutePath()).orElse(""))
-                : file;
+    private static Settings withFiles(Settings settings, UnaryOperator<Path> other) {
+        UnaryOperator<Given> moved = given -> given.text().isEmpty()
+                ? given
+                : new Given(
+                        given.name(),
+                        Source.TEXT,
+                        other.apply(Path.of(given.text()).toAbsolutePath()).toString());
+        return Settings.NONE.with(settings.all().stream()
+                .map(one -> one.key().isPath()
+                        ? new Setting(
+                                one.key(),
+                                one.line(),
+                                one.values().stream().map(moved).toList())
+                        : one)
+                .toList());
     }
 }

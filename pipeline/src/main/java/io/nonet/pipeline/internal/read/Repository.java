@@ -137,7 +137,13 @@ public record Repository(
 
     /** Whether the run is green only if it gets to the end of this job. */
     public boolean mustCheck(JobEntry entry) {
-        return isGate && (passesOver(entry) || changed.orElseThrow().hasChangedFiles(entry));
+        // A wrong setting is a finding of its own, unless any text is accepted.
+        boolean acceptsAny = entry.accepted().stream()
+                .anyMatch(one -> one.text().isEmpty() && one.against().isEmpty());
+        return isGate
+                && (passesOver(entry)
+                        || changed.orElseThrow().hasChangedFiles(entry)
+                        || (acceptsAny && changed.orElseThrow().hasChangedSettings(entry)));
     }
 
     private ReadJob readOrThrow(JobEntry entry, OldFiles git) {
@@ -176,8 +182,13 @@ public record Repository(
         }
     }
 
+    /** If a path means a file in several folders, one that has changed is checked. */
     Reading readingOf(Path jobFile) {
-        return Reading.USUAL.in(FileScope.of(jobFile, host.folder())).hiding(secrets.get());
+        FileScope scope = FileScope.of(jobFile, host.folder());
+        return Reading.USUAL
+                .in(changed.map(known -> scope.preferring(InputFile.textOrNothing(jobFile), known.changes()::has))
+                        .orElse(scope))
+                .hiding(secrets.get());
     }
 
     /** Stand-ins make up a file that a job reads, but must not hide that a change has removed it. */

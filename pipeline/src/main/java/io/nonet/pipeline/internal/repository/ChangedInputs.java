@@ -144,7 +144,13 @@ final class ChangedInputs {
     static List<Path> namesOf(Path path) {
         Path plain = path.toAbsolutePath().normalize();
         try {
-            return List.of(plain, path.toRealPath());
+            boolean dangles = Files.isSymbolicLink(plain) && !Files.exists(plain);
+            return List.of(
+                    plain,
+                    dangles
+                            ? plain.resolveSibling(Files.readSymbolicLink(plain))
+                                    .normalize()
+                            : path.toRealPath());
         } catch (IOException e) {
             // It was removed, or is a word that names no file.
             return List.of(plain);

@@ -1,5 +1,8 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
@@ -63,11 +66,23 @@ public final class ChangedJobs {
         return inputs.feed(job);
     }
 
-    /** Its entry before the changes; empty if it had none. */
+    /** Whether its entry has other files, settings or another command than before. */
+    public boolean hasChangedSettings(JobEntry job) {
+        return file.jobs().stream().filter(own -> own.name().equals(job.name())).anyMatch(own -> before(own)
+                .filter(former -> !former.inputs().equals(own.inputs()))
+                .isPresent());
+    }
+
+    /** Its entry before the changes, also under another name; empty if it had none. */
     public Optional<JobEntry> before(JobEntry job) {
-        return old.stream()
-                .flatMap(one -> one.jobs().stream())
-                .filter(one -> one.name().equals(job.name()))
+        List<JobEntry> entries = old.map(JobsFile::jobs).orElse(List.of());
+        Set<String> names = file.jobs().stream().map(JobEntry::name).collect(Collectors.toSet());
+        List<Path> formerFiles = job.files().stream().map(changes::former).toList();
+        return Stream.concat(
+                        entries.stream().filter(one -> one.name().equals(job.name())),
+                        entries.stream()
+                                .filter(one -> !names.contains(one.name())
+                                        && one.files().equals(formerFiles)))
                 .findFirst();
     }
 
@@ -79,10 +94,14 @@ public final class ChangedJobs {
                         && !one.startsWith(file.folder().resolve("runs")))
                 .filter(one -> !listed.contains(one) && Files.exists(one, LinkOption.NOFOLLOW_LINKS))
                 .toList();
-        List<JobEntry> others = Stream.concat(
-                        file.unlisted().stream(), loose.stream().filter(this::isOrWasAJob))
+        Stream<Path> hidden = changes.inHiddenFolders().stream()
+                .filter(one -> one.startsWith(file.folder()) && !listed.contains(one) && !file.excludes(one))
+                .filter(one -> JobSearch.isJobFile(one, true));
+        List<JobEntry> others = Stream.of(
+                        file.unlisted().stream(), hidden, loose.stream().filter(this::isOrWasAJob))
+                .flatMap(some -> some)
                 .distinct()
-                .map(path -> file.defaults().as("./" + file.shown(path), List.of(path)))
+                .map(this::withDefaults)
                 .toList();
         List<JobEntry> found =
                 new ArrayList<>(others.stream().filter(this::needsAJobOfItsOwn).toList());
@@ -90,6 +109,14 @@ public final class ChangedJobs {
                 Stream.concat(file.jobs().stream(), others.stream()).toList(), changes);
         loose.forEach(path -> variables.jobWith(path, file.shown(path)).ifPresent(found::add));
         return found;
+    }
+
+    /** Nomad refuses values for a job that has no variables, so nobody gives it those. */
+    private JobEntry withDefaults(Path path) {
+        JobEntry job = file.defaults().as("./" + file.shown(path), List.of(path));
+        return HclOutline.variables(InputFile.textOrNothing(path)).isEmpty()
+                ? job.with(List.of(Setting.of(InputKeys.VAR, List.of()), Setting.of(InputKeys.VAR_FILE, List.of())))
+                : job;
     }
 
     /** A part of a template is checked with the job that {@code reads} it. What all jobs read does not count. */

@@ -9,6 +9,9 @@ import io.nonet.trial.internal.git.Git.Answer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,26 +30,46 @@ public final class Changes {
     private final String base;
     private final Set<Path> files = new LinkedHashSet<>();
 
+    /** Those that the base does not have. */
+    private final Set<Path> added = new HashSet<>();
+
+    /** The old paths of moved files, by their new ones. */
+    private final Map<Path, Path> moved = new HashMap<>();
+
     private Changes(Git git, String base) {
         this.git = git;
         this.base = base;
-        add(git.run("diff", "--name-only", "--no-renames", "--no-relative", "-z", base, "--"));
-        add(git.run("ls-files", "--others", "--exclude-standard", "-z"));
+        added.addAll(paths(git.run("ls-files", "--others", "--exclude-standard", "-z")));
+        files.addAll(paths(diff("--name-only", "--no-renames", "--diff-filter=a")));
+        added.removeAll(files);
+        added.addAll(paths(diff("--name-only", "--no-renames", "--diff-filter=A")));
+        files.addAll(added);
+        // Each is a status and two paths.
+        List<Path> renames = paths(diff("--name-status", "--find-renames", "--diff-filter=R"));
+        for (int i = 2; i < renames.size(); i += 3) {
+            moved.put(renames.get(i), renames.get(i - 1));
+        }
     }
 
-    private void add(Answer names) {
+    private Answer diff(String format, String renames, String filter) {
+        return git.run("diff", format, renames, filter, "--no-relative", "-z", base, "--");
+    }
+
+    private List<Path> paths(Answer names) {
+        List<Path> paths = new ArrayList<>();
         if (!names.hasSucceeded()) {
             throw new JobFileException("--changed: Git cannot list the changed files: " + names.complaint());
         }
         for (String name : names.output().split("\0", -1)) {
             try {
                 if (!name.isEmpty()) {
-                    files.add(git.folder().resolve(name));
+                    paths.add(git.folder().resolve(name));
                 }
             } catch (InvalidPathException expected) {
                 // This computer's locale cannot spell it, so no job can name it.
             }
         }
+        return paths;
     }
 
     /** The root of the Git repository that a folder is in; the folder itself if there is none. */
@@ -100,6 +123,18 @@ public final class Changes {
         return base;
     }
 
+    /** Where a file was in the base, if Git can tell that it has moved; else where it is. */
+    public Path former(Path file) {
+        return moved.getOrDefault(file, file);
+    }
+
+    /** The files of the repository in hidden folders, which a search passes over. */
+    List<Path> inHiddenFolders() {
+        return paths(git.run("ls-files", "-z")).stream()
+                .filter(file -> ("/" + git.folder().relativize(file)).contains("/."))
+                .toList();
+    }
+
     public boolean has(Path file) {
         return files.contains(file);
     }
@@ -112,7 +147,7 @@ public final class Changes {
                 .map(scope::meanings)
                 .filter(meanings -> meanings.stream().noneMatch(Files::exists))
                 .flatMap(List::stream)
-                .filter(files::contains)
+                .filter(gone -> ChangedInputs.namesOf(gone).stream().anyMatch(files::contains))
                 .findFirst();
     }
 
@@ -125,6 +160,9 @@ public final class Changes {
 
     /** Empty if that commit does not have the file. */
     public Optional<String> oldText(Path file) {
+        if (added.contains(file)) {
+            return Optional.empty();
+        }
         Answer old = git.run("cat-file", "blob", base + ":" + git.folder().relativize(file));
         return Optional.of(old.output().replaceFirst("^\\uFEFF", "")).filter(any -> old.hasSucceeded());
     }

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.settings.Setting.Source;
 import io.nonet.jobs.internal.values.SecretValues;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public final class DeclaredSecrets {
     private DeclaredSecrets() {}
 
-    /** The texts to hide for the values from the environment and from files, and for the files of Vault's secrets. */
+    /** The texts to hide for the values from the environment and from files, and for the files of secrets, Nomad variables and keys. */
     public static List<String> of(JobsFile file, Map<String, String> environment) {
         SecretValues values = new SecretValues("");
         Stream.concat(Stream.of(file.defaults()), file.jobs().stream())
@@ -35,6 +36,17 @@ public final class DeclaredSecrets {
                         .secrets()
                         .values()
                         .forEach(secret -> values.addPasswords(secret.values()));
+            } else if (key.equals(InputKeys.NOMAD_VARIABLE_FILE)) {
+                JobNeeds.NONE
+                        .withNomadVariables(Path.of(given.text()))
+                        .nomadVariables()
+                        .values()
+                        .forEach(items -> values.addValues(items.values()));
+            } else if (key.equals(InputKeys.KEY_FILE)) {
+                values.addValues(JobNeeds.NONE
+                        .withConsulKeys(Path.of(given.text()))
+                        .consulKeys()
+                        .values());
             } else if (key.isSecret()) {
                 values.addPasswords(JobEntry.value(given, environment).stream().toList());
             } else if (given.source() != Source.TEXT) {

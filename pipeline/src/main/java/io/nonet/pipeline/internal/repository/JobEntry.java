@@ -70,12 +70,18 @@ public record JobEntry(
     List<Object> meaning() {
         return List.of(
                 name,
-                files,
-                render,
                 reads,
+                inputs(),
                 accepted.stream()
                         .map(one -> List.of(one.findings(), one.against(), one.text()))
-                        .toList(),
+                        .toList());
+    }
+
+    /** Equal for entries that run the same. */
+    List<Object> inputs() {
+        return List.of(
+                files,
+                render,
                 settings.all().stream()
                         .map(one -> List.of(one.key().name(), one.values()))
                         .toList());

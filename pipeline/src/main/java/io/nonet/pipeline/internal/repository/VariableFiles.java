@@ -1,18 +1,33 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.jobs.internal.mistakes.Typos;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.pipeline.internal.host.InputFile;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Finds the job of a file of variables that no entry names, such as that of another environment. */
-record VariableFiles(List<JobEntry> jobs, Changes changes) {
-    /** The nearest job that declares the file's names, with that file on top of its own. */
+final class VariableFiles {
+    private final List<JobEntry> jobs;
+    private final Changes changes;
+
+    /** By the names of the jobs. */
+    private final Map<String, List<String>> declared = new HashMap<>();
+
+    VariableFiles(List<JobEntry> jobs, Changes changes) {
+        this.jobs = jobs;
+        this.changes = changes;
+    }
+
+    /** The nearest job that declares the file's names, with that file. */
     Optional<JobEntry> jobWith(Path file, String shown) {
         if (!shown.matches("(?is).*[./](hcl|nomad|(nomad)?vars?)")
                 || jobs.stream()
@@ -21,36 +36,47 @@ record VariableFiles(List<JobEntry> jobs, Changes changes) {
             return Optional.empty();
         }
         Optional<String> old = changes.oldText(file);
-        List<String> names = HclOutline.of(old.orElseGet(() -> InputFile.textOrNothing(file))).stream()
-                .map(HclOutline.Entry::name)
-                .toList();
-        if (names.isEmpty() || !names.stream().allMatch(name -> name.startsWith("."))) {
-            return Optional.empty();
-        }
-        // An old file with names of other jobs is shared, and Nomad refuses it for each. In a new one that is likelier
-        // a slip.
-        int strangers = old.isPresent() || names.size() == 1 ? 0 : 1;
+        List<String> names = namesIn(old.orElseGet(() -> InputFile.textOrNothing(file)));
+        // An old file with names of other jobs is shared, and Nomad refuses it for each. A new one may have a slip.
+        BiPredicate<String, String> isMeant =
+                (name, variable) -> name.equals(variable) || (old.isEmpty() && Typos.isSlip(name, variable));
         return jobs.stream()
-                .filter(job -> job.render().isEmpty() && undeclared(job, names) <= strangers)
-                .min(Comparator.comparingLong((JobEntry job) -> undeclared(job, names))
+                .filter(job -> !names.isEmpty() && job.render().isEmpty())
+                .filter(job -> names.stream()
+                        .allMatch(name -> variablesOf(job).stream().anyMatch(variable -> isMeant.test(name, variable))))
+                .min(Comparator.comparing((JobEntry job) -> !variablesOf(job).containsAll(names))
                         .thenComparingInt(
                                 job -> job.files().get(0).relativize(file).getNameCount())
                         .thenComparing(job -> !shown.contains(JobSearch.withoutEndings(
                                 String.valueOf(job.files().get(0).getFileName())))))
-                .map(job -> job.as(job.name() + " with " + shown, job.files())
-                        .with(List.of(Setting.of(InputKeys.VAR_FILE, List.of(file.toString())))));
+                .map(job -> with(job.as(job.name() + " with " + shown, job.files()), file, names));
+    }
+
+    /** In place of those of its own files that set nothing else, which are for another environment. */
+    private static JobEntry with(JobEntry job, Path file, List<String> names) {
+        Stream<Path> kept = job.settings().paths(InputKeys.VAR_FILE).stream()
+                .filter(own ->
+                        own.toString().endsWith(".json") || !names.containsAll(namesIn(InputFile.textOrNothing(own))));
+        return job.with(List.of(Setting.of(InputKeys.VAR_FILE, List.of())))
+                .with(List.of(Setting.of(
+                        InputKeys.VAR_FILE,
+                        Stream.concat(kept, Stream.of(file)).map(Path::toString).toList())));
+    }
+
+    /** Those within a block keep its name, and so are no variables. */
+    private static List<String> namesIn(String hcl) {
+        return HclOutline.of(hcl).stream()
+                .map(entry -> entry.name().replaceFirst("^\\.", ""))
+                .toList();
     }
 
     /** By both versions of its files, since a change may rename a variable in both places. */
-    private long undeclared(JobEntry job, List<String> names) {
-        List<String> declared = job.files().stream()
+    private List<String> variablesOf(JobEntry job) {
+        return declared.computeIfAbsent(job.name(), any -> job.files().stream()
                 .flatMap(own -> Stream.of(
                         InputFile.textOrNothing(own),
                         changes.has(own) ? changes.oldText(own).orElse("") : ""))
                 .flatMap(text -> HclOutline.variables(text).stream())
-                .toList();
-        return names.stream()
-                .filter(name -> !declared.contains(name.substring(1)))
-                .count();
+                .toList());
     }
 }

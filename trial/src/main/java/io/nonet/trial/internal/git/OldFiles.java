@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Job files as they were in a revision of Git. Close it after their trial, which reads their files of variables. Not thread-safe. */
 public final class OldFiles implements AutoCloseable {
     private final List<TemporaryFolder> copies = new ArrayList<>();
+    private final Map<String, Path> trees = new HashMap<>();
 
     /**
      * Reads them.
@@ -38,6 +41,18 @@ public final class OldFiles implements AutoCloseable {
             throw new JobFileException(
                     "--from: cannot copy the files of revision " + name + ": " + FileErrors.fileAndReason(e));
         }
+    }
+
+    /** The root of a copy of a folder's repository, as it was in a commit. It is made once, and several threads may ask for it. */
+    public synchronized Path tree(String commit, Path inRepository) throws IOException {
+        Path root = trees.get(commit);
+        if (root == null) {
+            TemporaryFolder folder = new TemporaryFolder("nonet-from");
+            copies.add(folder);
+            root = new Revision(commit, folder.path).copyAll(inRepository);
+            trees.put(commit, root);
+        }
+        return root;
     }
 
     /** With the files that it reads, and the files of variables that the revision has, as they were. */

@@ -59,13 +59,22 @@ final class Revision {
                 .hasSucceeded()) {
             return Optional.empty();
         }
+        Path root = withAll ? copyAll(folder) : checkOut(folder, "./" + fileName);
+        return Optional.of(
+                root.resolve(require(git(folder, "rev-parse", "--show-prefix"))).resolve(fileName));
+    }
+
+    /** Copies the repository that a folder is in, and returns the root of the copy. */
+    Path copyAll(Path folder) throws IOException {
+        return checkOut(folder.resolve(require(git(folder, "rev-parse", "--show-cdup"))), "--all");
+    }
+
+    /** Git takes the name of a file from the current folder, and writes it by its path in the repository. */
+    private Path checkOut(Path folder, String files) throws IOException {
         Path target = Files.createDirectory(copies.resolve(Integer.toString(++exports)));
-        // Git takes the name of a file from the current folder, and writes it by its path in the repository.
-        String inRepository = require(git(folder, "rev-parse", "--show-prefix"));
         require(git(folder, "read-tree", "--no-sparse-checkout", "--end-of-options", name));
-        Path from = withAll ? folder.resolve(require(git(folder, "rev-parse", "--show-cdup"))) : folder;
-        require(git(from, "checkout-index", "--prefix=" + target + "/", withAll ? "--all" : "./" + fileName));
-        return Optional.of(target.resolve(inRepository).resolve(fileName));
+        require(git(folder, "checkout-index", "--prefix=" + target + "/", files));
+        return target;
     }
 
     /** The root of the repository for a result of {@link #copy}. */
