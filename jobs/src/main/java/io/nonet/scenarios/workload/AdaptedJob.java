@@ -133,7 +133,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 file.needs(),
                 editor.spec(),
                 new Substitutes(
-                        false, madeUp, TemplateLanguage.doubt(model).stream().toList()));
+                        false, madeUp, TemplateSigns.doubt(model).stream().toList()));
     }
 
     private AdaptedJob withoutCsi() {

@@ -215,12 +215,12 @@ public record JobFile(
         try {
             spec = parser.get();
         } catch (JobFileException e) {
-            throw TemplateLanguage.ofRefused(this, Story.reason(e))
+            throw TemplateSigns.ofRefused(this, Story.reason(e))
                     .map(words -> new JobFileException(words, e))
                     .orElseGet(() -> new NeededVersion(name, topology).explain(e, hcl))
                     .without(GivenValues.redaction(this));
         }
-        TemplateLanguage.ofParsed(this, spec).ifPresent(words -> {
+        TemplateSigns.ofParsed(this, spec).ifPresent(words -> {
             throw new JobFileException(withoutSecrets(words));
         });
         return spec;

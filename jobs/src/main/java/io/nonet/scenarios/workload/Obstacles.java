@@ -75,7 +75,7 @@ final class Obstacles {
                         topology,
                         (block, obstacle) -> found.add(block.locate("task " + task.name() + " " + obstacle))));
         if (!found.isEmpty()) {
-            TemplateLanguage.doubt(model).ifPresent(doubt -> found.add("this may not be " + doubt));
+            TemplateSigns.doubt(model).ifPresent(doubt -> found.add("this may not be " + doubt));
         }
         return found;
     }

@@ -7,6 +7,9 @@ import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.render.TemplateLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,57 +18,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A language from which people render job files, with the signs of it in a file. The first that fits is the likeliest. */
-enum TemplateLanguage {
-    PACK(
-            "a template of a Nomad pack",
-            "\\[\\[-?\\s*(?:var \"|meta \"|template \"|[^\\]\\n]*(?:\\.my\\.|\\.nomad_pack|\\(var \"))",
-            "nomad-pack render PACK --to-dir rendered, then ./nonet try on the rendered file"),
-    LEVANT(
-            "a template for Levant",
-            "\\[\\[-?\\s*(?:[.$]\\w|(?:if|else|range|end|with|or|define|env|consulKey\\w*|fileContents|timeNow\\w*)\\b)",
-            "levant render -var-file=VALUES %s | ./nonet try -"),
-    GO(
-            "a Go template",
-            "\\{\\{-?\\s*(?:[.$]\\w|(?:if|range|with|env|getenv|key|keyOrDefault)\\s+[.$\"(]|end\\b)",
-            "gomplate --file %s | ./nonet try -, or consul-template -once"),
-    JINJA(
-            "a Jinja template",
-            "\\{%|\\{\\{-?\\s*[\\w('\"]",
-            "jinja2 %s VALUES | ./nonet try -, or with Ansible's module template"),
-    TERRAFORM(
-            "a Terraform template",
-            "(?<!%)%\\{~?\\s*(?:if|for|else|end)|(?<!\\$)\\$\\{(?!(?:attr|meta|node|env|var|local|device|secret|path)[.\\[])[a-z][\\w.]*(?:}|\\([a-z][\\w.]*\\)})",
-            "echo 'templatefile(\"%s\", {NAME = VALUE})' | terraform console"),
-    ENVSUBST(
-            "a template for envsubst",
-            "(?<!\\$)\\$\\{(?!NOMAD_)[A-Z]\\w*(?::?-[^}]*)?}",
-            "envsubst <%s | ./nonet try -");
-
-    /** What only the task or consul-template reads, and comments. */
-    private static final Pattern NOT_HCL =
-            Pattern.compile("(?s:<<-?([\\w-]+)\\r?\\n.*?\\n[ \\t]*\\1\\b)|(?m:^[ \\t]*(?:#|//|data\\s*=\\s*\").*)");
-
-    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+/** Tells that a file is a template and no job yet, and how to render it. */
+final class TemplateSigns {
+    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?");
     private static final Pattern BEFORE_COMMENT = Pattern.compile("^((?:[^\"#]++|" + QUOTED + ")*+)#.*");
     private static final Pattern LINE_OF_ERROR = Pattern.compile(":(\\d{1,9}),\\d");
 
-    private final String words;
-    private final Pattern sign;
-    private final String command;
-
-    TemplateLanguage(String words, String sign, String command) {
-        this.words = words;
-        this.sign = Pattern.compile(sign);
-        this.command = command;
-    }
+    private TemplateSigns() {}
 
     /** What to tell about a file that Nomad refuses; empty unless it is a template. */
     static Optional<String> ofRefused(JobFile file, String error) {
-        List<String> lines = NOT_HCL.matcher(file.hcl())
-                .replaceAll(found -> found.group().replaceAll("[^\\n]", ""))
-                .lines()
-                .toList();
+        List<String> lines = TemplateLine.hcl(file.hcl());
         Stream<String> wrong = LINE_OF_ERROR
                 .matcher(error)
                 .results()
@@ -73,7 +36,10 @@ enum TemplateLanguage {
                 .filter(line -> line >= 1 && line <= lines.size())
                 .map(line -> BEFORE_COMMENT.matcher(lines.get(line - 1)).replaceFirst("$1"));
         Stream<String> outsideTexts = lines.stream()
-                .map(line -> QUOTED.matcher(line).replaceAll("\"\"").replaceFirst("(#|//).*", ""));
+                // Nomad fills in nothing in the name of a job.
+                .map(line -> line.startsWith("job ")
+                        ? line
+                        : QUOTED.matcher(line).replaceAll("\"\"").replaceFirst("(#|//).*", ""));
         // In a wrong line of a file with variables, or of one in HCL 1, ${…} is more often a mistake than a sign.
         boolean mayBeOne = file.name().matches(".*\\.(tpl|tftpl|tmpl|template|in)(\\.\\w+)?|.*templates?/.*")
                 || (!hasVariables(file) && !error.contains("-hcl1"));
@@ -127,31 +93,28 @@ enum TemplateLanguage {
                 .map(String::strip)
                 .filter(text -> text.matches("\\$\\{[a-z]\\w*}"))
                 .findFirst()
-                .map(gap -> "the file as it is meant: " + gap + " looks like a gap of " + TERRAFORM.words
-                        + ", and stays as it is. Render it: " + TERRAFORM.command.replace("%s", "FILE"))
-                .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of " + JINJA.words
-                                + ". Render it: " + JINJA.command.replace("%s", "FILE"))
+                .map(gap ->
+                        "the file as it is meant: " + gap + " looks like a gap of " + TemplateLanguage.TERRAFORM.words()
+                                + ", and stays as it is. Render it first, as docs/templates.md shows")
+                .or(() -> Optional.of("the file as it is meant: {% include %} looks like a part of "
+                                + TemplateLanguage.JINJA.words() + ". Render it first, as docs/templates.md shows")
                         .filter(any -> job.templates().stream()
                                 .anyMatch(template ->
                                         template.content().get().text().contains("{% include "))));
     }
 
     private static Optional<String> explain(JobFile file, List<String> texts) {
-        return Stream.of(values())
-                .filter(language -> texts.stream()
-                        .anyMatch(text -> language.sign.matcher(text).find()))
-                .findFirst()
-                .map(language -> language == LEVANT && isInPack(file) ? PACK : language)
-                .map(language -> file.name() + ": this is " + language.words
-                        + ", not a job file. Nonet renders no templates.\n  What to do: "
-                        + language.command.replace(
-                                "%s", language == TERRAFORM ? file.name() : JobFile.quoted(file.name()))
-                        + "\n  In nonet.yaml, the key render takes such a command, without the pipe."
+        return TemplateLanguage.of(texts)
+                .map(language ->
+                        language == TemplateLanguage.LEVANT && isInPack(file) ? TemplateLanguage.PACK : language)
+                .map(language -> language.refusal(file.name())
+                        + "\n  What to do: ./nonet init writes a command that renders it with your values. This one has placeholders:\n    "
+                        + Recipe.advice(language, file.name(), file.hcl(), System.getenv()) + " | ./nonet try -"
                         + "\n  Or test the job as it runs: nomad job inspect JOB | ./nonet try -");
     }
 
     private static boolean isInPack(JobFile file) {
-        return PACK.sign.matcher(file.hcl()).find()
+        return TemplateLanguage.PACK.isIn(file.hcl())
                 || file.path()
                         .map(Path::getParent)
                         .filter(folder -> Files.exists(folder.resolveSibling("metadata.hcl")))

@@ -3,30 +3,40 @@ package io.nonet.scenarios.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.testing.TestingJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TemplateLanguageTest {
+class TemplateSignsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            count = {{ replicas }}                | jinja2
-            {% if debug %}                        | jinja2
+            count = {{ replicas }}                | Jinja
+            {% if debug %}                        | Jinja
             count = [[ .web.count ]]              | levant render
             image = "[[ var "image" . ]]"         | nomad-pack render
-            count = ${replicas}                   | terraform console
-            %{ for name in names ~}               | terraform console
+            count = ${replicas}                   | console
+            %{ for name in names ~}               | console
             count = ${REPLICAS}                   | envsubst
             count = {{ .Env.COUNT }}              | gomplate
             """)
     void aRefusedTemplateIsToldTheCommandThatRendersIt(String line, String command) {
         JobFile file = new JobFile("web.nomad", "job \"web\" {\n" + line + "\n}");
 
-        assertThat(TemplateLanguage.ofRefused(file, "web.nomad:2,9-10: Invalid expression"))
+        assertThat(TemplateSigns.ofRefused(file, "web.nomad:2,9-10: Invalid expression"))
                 .get()
                 .asString()
                 .contains(command);
+    }
+
+    @Test
+    void aGapInTheNameOfAJobIsNoMistakeOfHcl1() {
+        JobFile file = new JobFile("web.hcl", "job \"${name}\" {\n}");
+
+        assertThat(TemplateSigns.ofRefused(file, "Use -hcl1. web.hcl:1,6-8: Invalid string literal")
+                        .flatMap(reason -> TemplateLanguage.ofRefusal("web.hcl", reason)))
+                .contains(TemplateLanguage.TERRAFORM);
     }
 
     @Test
@@ -41,7 +51,7 @@ class TemplateLanguageTest {
                   EOT
                 }""");
 
-        assertThat(TemplateLanguage.ofRefused(file, "web.nomad:2,3-8: Unsupported argument"))
+        assertThat(TemplateSigns.ofRefused(file, "web.nomad:2,3-8: Unsupported argument"))
                 .isEmpty();
     }
 
@@ -58,7 +68,7 @@ class TemplateLanguageTest {
         JobSpec spec = TestingJob.job("{'Tasks': [{'Env': {'TAG': '1'}, 'Config': {'image': '" + image
                 + "', 'args': ['{{ a }}', '${b}']}}]}");
 
-        assertThat(TemplateLanguage.ofParsed(new JobFile("web.nomad", ""), spec).isPresent())
+        assertThat(TemplateSigns.ofParsed(new JobFile("web.nomad", ""), spec).isPresent())
                 .isEqualTo(isTemplate);
     }
 }
