@@ -50,6 +50,6 @@ final class FilePattern {
         if (!Files.isDirectory(start)) {
             return Files.exists(start) ? List.of(start) : List.of();
         }
-        return JobSearch.alsoDamaged(start).stream().filter(this::matches).toList();
+        return JobSearch.below(start).stream().filter(this::matches).toList();
     }
 }
