@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,15 @@ class RenderTest {
 
         assertThat(files.get(0).hcl().strip()).isEqualTo("job \"web\" {}");
         assertThat(repository.terminal.said()).contains("sed s/NAME/web/");
+    }
+
+    @Test
+    void theHeredocOfTerraformsConsoleIsNoPartOfTheJob() {
+        String job = "job \"web\" {\n  data = <<EOT\nEOT\n}\n";
+        repository.write("printed", "<<EOT_\n" + job + "EOT_\n");
+
+        assertThat(Render.run("cat printed", repository.folder, "a b.tpl").hcl())
+                .isEqualTo(job);
     }
 
     @Test

@@ -2,7 +2,10 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.observe.FileErrors;
+import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.host.UserShell;
+import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
+import io.nonet.pipeline.internal.terraform.TemplateUse;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.git.TemporaryFolder;
@@ -14,8 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Runs the user's command that prints the job of a template. */
@@ -23,6 +29,9 @@ public final class Render {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SHOWN_LINES = 20;
     private static final int SHOWN_BYTES = 8000;
+    private static final String MODULE = "NONET_MODULE";
+    private static final String UNKNOWN = "(known after apply)";
+    private static final Pattern HEREDOC = Pattern.compile("(?s)\\s*+<<(EOT_*+)\\r?\\n(.*\\n)\\1\\s*+");
 
     private Render() {}
 
@@ -36,13 +45,18 @@ public final class Render {
     }
 
     /**
-     * Runs it with {@code sh} and without input.
+     * Runs it with {@code sh} and without input. A command that names {@code NONET_MODULE} finds a {@link ModuleExcerpt} in that folder.
      *
      * @param folder where it runs
      * @param template its path from there, which the command gets as {@code NONET_FILE}
      * @throws FailedException if it fails, prints no text, or takes more than two minutes
      */
     public static JobFile run(String command, Path folder, String template) {
+        return run(command, folder, template, System.getenv());
+    }
+
+    /** The same with no other variables than these. */
+    public static JobFile run(String command, Path folder, String template, Map<String, String> environment) {
         // Files, and no pipes: those would stay open for as long as a program runs that it has left in the background.
         try (TemporaryFolder outputs = new TemporaryFolder("nonet-render")) {
             Path job = outputs.path.resolve("job");
@@ -52,20 +66,47 @@ public final class Render {
                     .redirectInput(new File("/dev/null"))
                     .redirectOutput(job.toFile())
                     .redirectError(errors.toFile());
+            shell.environment().keySet().retainAll(environment.keySet());
+            shell.environment().putAll(environment);
             shell.environment().put("NONET_FILE", template);
+            if (command.contains(MODULE)) {
+                Path module = Files.createDirectory(outputs.path.resolve("module"));
+                excerpt(folder, template).write(module);
+                shell.environment().put(MODULE, module.toString());
+            }
             Optional<String> problem = await(shell.start());
             if (problem.isPresent()) {
                 throw failed(template, problem.get(), Files.size(errors) > 0 ? errors : job);
             }
             try (InputStream text = Files.newInputStream(job)) {
-                return JobFile.read(
+                JobFile printed = JobFile.read(
                         template + " (rendered)", text, folder.resolve(template).resolveSibling(""));
+                if (printed.hcl().strip().endsWith(UNKNOWN)) {
+                    throw failed(template, "has printed no job, since Terraform could not compute a value", errors);
+                }
+                return new JobFile(
+                        printed.name(), unwrapped(printed.hcl()), printed.path(), Map.of(), List.of(), printed.needs());
             } catch (JobFileException e) {
                 throw failed(template, "has printed no job: " + e.getMessage(), errors);
             }
         } catch (IOException e) {
             throw new FailedException("The render command of " + template + " cannot run: " + FileErrors.reason(e));
         }
+    }
+
+    private static ModuleExcerpt excerpt(Path folder, String template) {
+        Sources sources = new Sources(folder);
+        Path file = folder.resolve(template).normalize();
+        TemplateUse use = TemplateUse.of(file, TemplateUse.in(sources))
+                .orElseThrow(() -> new FailedException("The render command of " + template
+                        + " cannot run: expected a .tf file with a templatefile or template_file for it, found none"));
+        return new ModuleExcerpt(sources, use, file);
+    }
+
+    /** {@code terraform console} prints a text of several lines as a heredoc. */
+    private static String unwrapped(String printed) {
+        Matcher heredoc = HEREDOC.matcher(printed);
+        return heredoc.matches() ? heredoc.group(2) : printed;
     }
 
     /** Returns what went wrong. */

@@ -1,0 +1,96 @@
+package io.nonet.pipeline.internal.terraform;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.pipeline.internal.host.Sources;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A call of {@code templatefile}, or a data source {@code template_file}.
+ *
+ * @param module the folder of its file
+ * @param path the expression of the template's path
+ * @param values the expression of the template's variables
+ */
+public record TemplateUse(Path module, String path, String values) {
+    private static final Pattern CALL = Pattern.compile("(?m)^[ \\t]*+(?:#|//).*|\\b(templatefile) *+\\(");
+    private static final int MOST_IN_BLOCK = 50;
+    private static final int LONGEST_PATH = 300;
+
+    public static List<TemplateUse> in(Sources sources) {
+        List<TemplateUse> uses = new ArrayList<>();
+        for (Path file : sources.in(sources.root, ".*\\.tf")) {
+            Path module = requireNonNull(file.getParent());
+            HclText.entries(Sources.text(file)).forEach((name, body) -> {
+                if (name.startsWith("data template_file ")) {
+                    Map<String, String> source = HclText.entries(body);
+                    String template = source.getOrDefault("template", "");
+                    if (template.contains("file(")) {
+                        HclText.arguments(template, template.indexOf("file(") + "file(".length()).stream()
+                                .limit(1)
+                                .forEach(path -> uses.add(
+                                        new TemplateUse(module, path, object(source.getOrDefault("vars", "{}")))));
+                    }
+                }
+                CALL.matcher(body)
+                        .results()
+                        .filter(call -> call.group(1) != null)
+                        .limit(MOST_IN_BLOCK)
+                        .map(call -> HclText.arguments(body, call.end()))
+                        .filter(arguments -> arguments.size() == 2)
+                        .forEach(arguments -> uses.add(new TemplateUse(module, arguments.get(0), arguments.get(1))));
+            });
+        }
+        return uses;
+    }
+
+    /** Up to Terraform 0.11, {@code vars} was a block. */
+    private static String object(String vars) {
+        return !vars.startsWith("{") && HclOutline.find(vars, 0, "=") < vars.length() ? "{\n" + vars + "\n}" : vars;
+    }
+
+    /** The first that names a template, or else that in the nearest folder above it whose computed path fits. */
+    public static Optional<TemplateUse> of(Path template, List<TemplateUse> uses) {
+        return uses.stream()
+                .filter(use -> use.fits(template))
+                .min(Comparator.comparing((TemplateUse use) -> use.fromModule().contains("${"))
+                        .thenComparing(use -> -use.module.getNameCount())
+                        .thenComparing(use -> -use.ending().length()));
+    }
+
+    private boolean fits(Path template) {
+        if (!path.matches("\"\\P{Cc}{1," + LONGEST_PATH + "}\"")) {
+            return false;
+        }
+        String named = fromModule();
+        if (!named.contains("${")) {
+            // In a module that another calls, a path without path.module starts at that other one.
+            return module.resolve(named).normalize().equals(template)
+                    || (template.startsWith(module)
+                            && !path.contains("path.module")
+                            && named.contains("/")
+                            && template.endsWith(Path.of(named).normalize()));
+        }
+        String start = named.substring(0, named.indexOf("${"));
+        return template.toString()
+                        .startsWith(
+                                module.resolve(start).normalize() + (start.isEmpty() || start.endsWith("/") ? "/" : ""))
+                && template.toString().endsWith(ending())
+                && !(start.isEmpty() && ending().isEmpty());
+    }
+
+    private String fromModule() {
+        return path.substring(1, path.length() - 1).replaceFirst("^\\$\\{path\\.\\w++}/", "");
+    }
+
+    private String ending() {
+        return fromModule().substring(fromModule().lastIndexOf('}') + 1);
+    }
+}
