@@ -1,29 +1,16 @@
 package io.nonet.cli.trial;
 
-import static java.util.Objects.requireNonNull;
-
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
-import io.nonet.cli.trial.FirstFile.Examined;
-import io.nonet.cluster.Parallel;
-import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
-import io.nonet.pipeline.internal.cluster.JobCluster;
-import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
-import io.nonet.pipeline.internal.cluster.TopologyKeys;
-import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.init.FirstFile;
+import io.nonet.pipeline.internal.init.Survey;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
-import io.nonet.scenarios.trial.DryRun;
-import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobNeeds;
-import io.nonet.topology.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,8 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,6 +27,7 @@ import picocli.CommandLine.Parameters;
         header = "Write a first nonet.yaml for the job files in this folder and below.",
         description = {
             "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs with stand-ins.",
+            "For each template it writes a render command, and runs it on this computer. A template can run code, so read those of a stranger first.",
             "Also writes nonet.schema.json, with which editors complete the keys. Never replaces a file."
         },
         footer = {"  ./nonet init", "  ./nonet init jobs/", "  ./nonet init --schema > nonet.schema.json"})
@@ -70,12 +56,17 @@ public final class InitCommand extends CliCommand {
                     existing.getFileName() + " exists, and nonet init replaces no file."
                             + "\n  What to do: add jobs to it, as docs/repository.md shows. Or rename it, run this again, and copy its keys into the new one.");
         });
-        List<Path> paths = JobPaths.search(folder, given.isEmpty() ? List.of(folder) : given);
+        List<Path> searched = given.isEmpty() ? List.of(folder) : given;
+        List<Path> paths = JobPaths.search(folder, searched);
         paths.stream().filter(path -> !Files.isRegularFile(path)).findFirst().ifPresent(path -> {
             throw wrong("expected a job file or a folder, found no " + path);
         });
         terminal.say("Examining " + HumanText.count(paths.size(), "job file"));
-        FirstFile first = new FirstFile(examine(paths));
+        List<Path> folders = searched.stream()
+                .map(path -> folder.resolve(path).normalize())
+                .filter(Files::isDirectory)
+                .toList();
+        FirstFile first = Survey.of(context.host(), paths, folders);
         create(folder.resolve(FILE), first.text());
         boolean hasSchema = Files.exists(folder.resolve(FirstFile.SCHEMA), LinkOption.NOFOLLOW_LINKS);
         if (!hasSchema) {
@@ -84,37 +75,8 @@ public final class InitCommand extends CliCommand {
         terminal.print("Wrote " + FILE + " with " + HumanText.count(paths.size(), "job")
                 + (hasSchema ? "." : ", and " + FirstFile.SCHEMA + " for your editor."));
         first.summary().forEach(terminal::print);
-        terminal.print("Next: ./nonet try starts them all with stand-ins.");
-        return ExitCode.OK;
-    }
 
-    private List<Examined> examine(List<Path> paths) {
-        Host host = context.host();
-        Settings ignoringFiles = Settings.NONE.with(TopologyKeys.NO_CONFIG, "true");
-        JobCluster cluster = new JobCluster(host, ignoringFiles, new TopologyChoice(host, ignoringFiles));
-        Topology base = cluster.choice().topology();
-        Topology offline = base.toBuilder().offline(true).build();
-        Map<Path, Examined> examined = new ConcurrentHashMap<>();
-        try (Parser parser = new Parser(host, base)) {
-            Parallel.forEach(Parser.AT_ONCE, paths, path -> {
-                String name = host.folder().relativize(path.normalize()).toString();
-                try {
-                    JobFile file = JobPaths.read(path, name);
-                    JobFile withStandIns = file.withNeeds(JobNeeds.NONE.withStandIns());
-                    examined.put(
-                            path,
-                            new Examined(
-                                    name,
-                                    parser.examine(List.of(file), base, cluster).get(0),
-                                    parser.examine(List.of(withStandIns), offline, cluster)
-                                            .get(0)));
-                } catch (JobFileException e) {
-                    DryRun refused = DryRun.refused(name, Story.reason(e));
-                    examined.put(path, new Examined(name, refused, refused));
-                }
-            });
-        }
-        return paths.stream().map(path -> requireNonNull(examined.get(path))).toList();
+        return ExitCode.OK;
     }
 
     private static void create(Path file, String text) {

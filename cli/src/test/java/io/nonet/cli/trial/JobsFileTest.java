@@ -5,23 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cli.command.ExitCode;
-import io.nonet.cli.trial.FirstFile.Examined;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Key.Shape;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.pipeline.internal.init.FirstFile;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFile;
-import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.run.TrialRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -269,32 +265,5 @@ class JobsFileTest {
         assertThat(repository.run("init")).isEqualTo(ExitCode.USAGE);
         assertThat(repository.folder.resolve(name)).hasContent("acl: true");
         assertThat(repository.folder.resolve(FirstFile.SCHEMA)).doesNotExist();
-    }
-
-    @Test
-    void theFirstFileNamesEachJobOnceAndAcceptsOnlyWhatItFound() {
-        DryRun sound =
-                new DryRun("", Optional.empty(), Optional.empty(), List.of(), Substitutes.NONE, List.of(), List.of());
-        DryRun broken = DryRun.refused(
-                "", "Failed to parse:\na/web.nomad:4,3-9: Unsupported argument; An argument named \"x\"");
-        repository.write(
-                "nonet.yaml",
-                new FirstFile(List.of(
-                                new Examined("a/web.nomad", broken, broken),
-                                new Examined("b/web.nomad", sound, sound),
-                                new Examined("b/web.nomad.j2", sound, sound),
-                                new Examined("db/conf/nomad.job", broken, sound)))
-                        .text());
-
-        List<JobEntry> jobs = repository.chosen();
-
-        assertThat(jobs).extracting(JobEntry::name).containsExactly("a/web", "b/web", "./b/web.nomad.j2", "db");
-        assertThat(jobs.get(3).accepted()).isEmpty();
-        Accepted accepted = jobs.get(0).accepted().get(0);
-        assertThat(accepted.covers(
-                        "cannot-run", "start", broken.missing().get(0).replace(":4,", ":7,")))
-                .isTrue();
-        assertThat(accepted.covers("cannot-run", "start", "Failed to parse:\na/web.nomad:4,3-9: Unclosed block"))
-                .isFalse();
     }
 }

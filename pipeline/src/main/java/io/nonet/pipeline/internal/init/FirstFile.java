@@ -1,0 +1,209 @@
+package io.nonet.pipeline.internal.init;
+
+import io.nonet.jobs.internal.render.Program;
+import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.repository.Accepted;
+import io.nonet.pipeline.internal.repository.FindingText;
+import io.nonet.pipeline.internal.repository.JobSearch;
+import io.nonet.pipeline.internal.repository.YamlText;
+import io.nonet.trial.internal.round.Phrases;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The {@code nonet.yaml} that {@code nonet init} writes for some job files. */
+public final class FirstFile {
+    public static final String SCHEMA = "nonet.schema.json";
+
+    private static final String HEAD = """
+            # yaml-language-server: $schema=%s
+            # The jobs of this repository. "nonet try" tries them all, and "nonet try --changed main" those that a branch changes.
+            # Each option of "nonet try" about a job is a key here: --var image=web:1 is var: {image: "web:1"}.
+
+            # These hold for all jobs, and each job can differ.
+            defaults:
+              # A small server runs in place of each task, and values that a job lacks are made up.
+              stand-ins: true
+              # The jobs are only started. Remove this line to disturb them, too: that takes one or two minutes for each.
+              against: none
+
+            jobs:
+            """.formatted(SCHEMA);
+
+    /** Such names say nothing without their folder. */
+    private static final Set<String> COMMON_NAMES =
+            Set.of("nomad", "job", "jobs", "main", "deploy", "app", "conf", "config", "templates", "jobfile");
+
+    private static final Pattern LINE_OF_COMMENT = Pattern.compile("\\S.{0,119}(?!\\S)|\\S++");
+
+    private final List<Examined> files;
+    private final Map<String, Rendering> families;
+    private final List<String> folders;
+    private final Map<String, String> environment;
+
+    /**
+     * @param families by the patterns of new templates, in their order
+     * @param folders the patterns of all other new files
+     */
+    FirstFile(
+            List<Examined> files,
+            Map<String, Rendering> families,
+            List<String> folders,
+            Map<String, String> environment) {
+        this.files = files;
+        this.families = families;
+        this.folders = folders;
+        this.environment = environment;
+    }
+
+    public String text() {
+        Set<String> used = new HashSet<>();
+        Map<String, Long> shortNames =
+                files.stream().collect(Collectors.groupingBy(file -> shortName(file.path()), Collectors.counting()));
+        StringBuilder text = new StringBuilder(HEAD);
+        for (Examined file : files) {
+            String name = shortNames.getOrDefault(shortName(file.path()), 0L) == 1
+                    ? shortName(file.path())
+                    : JobSearch.withoutEndings(file.path());
+            text.append("  " + YamlText.of(used.add(name) ? name : "./" + file.path()) + ":\n");
+            entry(file).forEach(line -> text.append("    " + line + "\n"));
+        }
+        if (!folders.isEmpty()) {
+            text.append(
+                    "\n  # These find the files that you add later. A pattern passes over the files of the entries above it.\n");
+            families.forEach((pattern, rendering) -> {
+                text.append("  " + unusedName("new-templates", used) + ":\n    each: " + YamlText.of(pattern) + "\n");
+                keys(rendering).forEach(line -> text.append("    " + line + "\n"));
+            });
+            text.append("  " + unusedName("new-jobs", used) + ":\n    each: " + YamlText.of(folders) + "\n");
+        }
+        return text.toString();
+    }
+
+    private static String unusedName(String wanted, Set<String> used) {
+        String name = wanted;
+        for (int number = 2; !used.add(name); number++) {
+            name = wanted + "-" + number;
+        }
+        return name;
+    }
+
+    private static String shortName(String path) {
+        List<String> names = List.of(JobSearch.withoutEndings(path).split("/", -1));
+        return names.stream()
+                .filter(name -> !COMMON_NAMES.contains(name))
+                .reduce((outer, inner) -> inner)
+                .orElse(names.get(names.size() - 1));
+    }
+
+    private static List<String> entry(Examined file) {
+        List<String> lines = new ArrayList<>(List.of("files: " + YamlText.of(file.path())));
+        file.rendering().ifPresent(rendering -> lines.addAll(keys(rendering)));
+        if (file.rendering().isEmpty()) {
+            file.obstacles()
+                    .forEach(lack -> lines.addAll(comment("It cannot run: ", lack.replace(file.path() + ": ", ""))));
+        } else if (!file.obstacles().isEmpty()) {
+            lines.add("# It cannot run yet. \"nonet try --dry-run --render\" says why.");
+        }
+        file.lacks()
+                .forEach(lack ->
+                        lines.addAll(comment("Without stand-ins it lacks: ", lack.replace(file.path() + ": ", ""))));
+        file.notes().forEach(note -> lines.addAll(comment("Note: ", note)));
+        if (!file.obstacles().isEmpty()) {
+            lines.add("accept:");
+            file.obstacles().stream()
+                    .flatMap(obstacle -> acceptedTexts(file, obstacle))
+                    .distinct()
+                    .flatMap(part -> new Accepted(
+                                    List.of(file.finding().id()),
+                                    List.of(),
+                                    part,
+                                    "It was so when nonet init wrote this file.",
+                                    0)
+                            .yaml().stream())
+                    .forEach(line -> lines.add("  " + line));
+        }
+        return lines;
+    }
+
+    /** Of a template only the first words, since the others may quote its values. */
+    private static Stream<String> acceptedTexts(Examined file, String obstacle) {
+        if (file.finding() == FindingType.RENDER_FAILED) {
+            return obstacle.lines().limit(1);
+        }
+        Stream<String> parts = FindingText.errors(obstacle).stream().map(FindingText::partOf);
+        return file.rendering().isEmpty()
+                ? parts
+                : parts.map(part -> part.replaceFirst("(?<=.)[\"';:=].*", "").strip());
+    }
+
+    private static List<String> keys(Rendering rendering) {
+        Recipe recipe = rendering.recipe();
+        List<String> lines = new ArrayList<>(comment(
+                "This renders ",
+                rendering.language().words() + ", and needs the program " + recipe.program().command + "."));
+        if (!recipe.placeholders().isEmpty()) {
+            lines.addAll(
+                    comment("TODO: fill in the placeholders for ", String.join(", ", recipe.placeholders()) + "."));
+        }
+        lines.add("render: |");
+        recipe.lines().forEach(line -> lines.add("  " + line));
+        if (!rendering.reads().isEmpty()) {
+            lines.add("reads: " + YamlText.of(rendering.reads()));
+        }
+        return lines;
+    }
+
+    private static List<String> comment(String lead, String text) {
+        List<String> lines = (lead + text)
+                .lines()
+                .flatMap(line -> LINE_OF_COMMENT.matcher(line).results().map(MatchResult::group))
+                .toList();
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> YamlText.comment((i == 0 ? "" : "  ") + lines.get(i)))
+                .toList();
+    }
+
+    /** What is missing, and last how many jobs are checked, in sentences. */
+    public List<String> summary() {
+        List<Examined> checked =
+                files.stream().filter(file -> file.obstacles().isEmpty()).toList();
+        int cannotRun = files.size() - checked.size();
+        long lacking = checked.stream().filter(file -> !file.lacks().isEmpty()).count();
+        long madeUp = recipes(checked)
+                .filter(recipe -> !recipe.placeholders().isEmpty())
+                .count();
+        List<String> lines = new ArrayList<>();
+        if (lacking > 0) {
+            lines.add("  " + lacking + " of them can run only with stand-ins so far. The file says what each lacks.");
+        }
+        if (cannotRun > 0) {
+            lines.add("  " + cannotRun + " of them cannot run yet. The file accepts that for now.");
+        }
+        for (Program program : Program.values()) {
+            long needing =
+                    recipes(files).filter(recipe -> recipe.program() == program).count();
+            if (needing > 0 && !program.isIn(environment)) {
+                lines.add("  The program " + program.command + " is missing for " + Phrases.count(needing, "template")
+                        + ". What to do: " + program.howToGet);
+            }
+        }
+        lines.add("Next: ./nonet try starts them with stand-ins."
+                + (recipes(files).findAny().isPresent() ? " A dry run checks templates only with --render." : ""));
+        lines.add("Really checked: " + checked.size() + " of " + Phrases.count(files.size(), "job")
+                + (madeUp > 0 ? ", " + madeUp + " of them with placeholders, which the file marks with TODO." : "."));
+        return lines;
+    }
+
+    private static Stream<Recipe> recipes(List<Examined> some) {
+        return some.stream().flatMap(file -> file.rendering().stream()).map(Rendering::recipe);
+    }
+}

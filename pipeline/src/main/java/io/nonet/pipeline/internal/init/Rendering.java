@@ -1,0 +1,16 @@
+package io.nonet.pipeline.internal.init;
+
+import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.jobs.internal.render.TemplateLanguage;
+import java.util.List;
+
+/**
+ * The keys {@code render} and {@code reads} for some templates.
+ *
+ * @param reads patterns of the files that feed them
+ */
+record Rendering(TemplateLanguage language, Recipe recipe, List<String> reads) {
+    Rendering {
+        reads = reads.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,213 @@
+package io.nonet.pipeline.internal.init;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.junit.Story;
+import io.nonet.observe.VisibleText;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.pipeline.internal.cluster.JobCluster;
+import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.pipeline.internal.read.JobPaths;
+import io.nonet.pipeline.internal.repository.JobSearch;
+import io.nonet.pipeline.internal.repository.Render;
+import io.nonet.scenarios.trial.DryRun;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.topology.Topology;
+import io.nonet.trial.internal.advice.DryRunNotes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Examines the job files of a repository, and renders those that are templates. */
+public final class Survey {
+    /** All that a render command gets of the environment. Nobody has read the templates yet, and CI will not have the rest. */
+    private static final Pattern PASSED_ON = Pattern.compile("PATH|HOME|USER|TMPDIR|LANG|LC_\\w+");
+
+    private final Host host;
+    private final Function<JobFile, DryRun> asItIs;
+    private final Function<JobFile, DryRun> withStandIns;
+    private final Templates templates;
+
+    Survey(Host host, Function<JobFile, DryRun> asItIs, Function<JobFile, DryRun> withStandIns) {
+        this.host = host;
+        this.asItIs = asItIs;
+        this.withStandIns = withStandIns;
+        this.templates = new Templates(new Sources(host.folder()), host.environment());
+    }
+
+    /**
+     * Has Nomad read the files.
+     *
+     * @param files absolute
+     * @param folders absolute; those that were searched, in which new files will count
+     */
+    public static FirstFile of(Host host, List<Path> files, List<Path> folders) {
+        Settings ignoringFiles = Settings.NONE.with(TopologyKeys.NO_CONFIG, "true");
+        JobCluster cluster = new JobCluster(host, ignoringFiles, new TopologyChoice(host, ignoringFiles));
+        Topology base = cluster.choice().topology();
+        Topology offline = base.toBuilder().offline(true).build();
+        try (Parser parser = new Parser(host, base)) {
+            return new Survey(
+                            host,
+                            file -> parser.examine(List.of(file), base, cluster).get(0),
+                            file -> parser.examine(
+                                            List.of(file.withNeeds(JobNeeds.NONE.withStandIns())), offline, cluster)
+                                    .get(0))
+                    .firstFile(files, folders);
+        }
+    }
+
+    FirstFile firstFile(List<Path> files, List<Path> folders) {
+        Map<Path, Examined> byPath = new ConcurrentHashMap<>();
+        Parallel.forEach(Parser.AT_ONCE, files, path -> byPath.put(path, examine(path.normalize())));
+        List<Examined> examined =
+                files.stream().map(path -> requireNonNull(byPath.get(path))).toList();
+        return new FirstFile(
+                examined,
+                families(examined, folders),
+                folders.stream()
+                        .map(folder -> Globs.in(name(folder), "**"))
+                        .distinct()
+                        .toList(),
+                host.environment());
+    }
+
+    private Examined examine(Path path) {
+        Optional<Rendering> known =
+                templates.language(path).flatMap(language -> templates.rendering(language, List.of(path)));
+        if (known.isPresent()) {
+            return rendered(name(path), known.get());
+        }
+        Examined plain = plain(path);
+        return plain.obstacles().stream()
+                .flatMap(reason -> TemplateLanguage.ofRefusal(plain.path(), reason).stream())
+                .findFirst()
+                .flatMap(language -> templates.rendering(language, List.of(path)))
+                .map(rendering -> rendered(plain.path(), rendering))
+                .orElse(plain);
+    }
+
+    private Examined plain(Path path) {
+        try {
+            JobFile file = JobPaths.read(path, name(path));
+            DryRun run = withStandIns.apply(file);
+            return new Examined(
+                    name(path),
+                    Optional.empty(),
+                    FindingType.CANNOT_RUN,
+                    run.missing(),
+                    asItIs.apply(file).missing().stream()
+                            .filter(lack -> !run.missing().contains(lack))
+                            .toList(),
+                    run.notes().stream()
+                            .filter(note -> note.startsWith(DryRunNotes.LOOKUP))
+                            .toList());
+        } catch (JobFileException e) {
+            return new Examined(
+                    name(path),
+                    Optional.empty(),
+                    FindingType.CANNOT_RUN,
+                    List.of(Story.reason(e)),
+                    List.of(),
+                    List.of());
+        }
+    }
+
+    private Examined rendered(String name, Rendering rendering) {
+        String command = rendering.recipe().command();
+        host.say("Rendering " + VisibleText.of(name) + " with:\n"
+                + command.indent(4).stripTrailing());
+        Map<String, String> environment = new HashMap<>(host.environment());
+        environment.keySet().removeIf(PASSED_ON.asMatchPredicate().negate());
+        try {
+            DryRun run = withStandIns.apply(Render.run(command, host.folder(), name, environment));
+            return new Examined(
+                    name, Optional.of(rendering), FindingType.CANNOT_RUN, run.missing(), List.of(), List.of());
+        } catch (Render.FailedException e) {
+            return new Examined(
+                    name,
+                    Optional.of(rendering),
+                    FindingType.RENDER_FAILED,
+                    List.of(Story.reason(e)),
+                    List.of(),
+                    List.of());
+        }
+    }
+
+    /** By their patterns. A pattern must not give a command to a new file that is no template. */
+    private Map<String, Rendering> families(List<Examined> examined, List<Path> folders) {
+        Map<String, List<Examined>> groups = new TreeMap<>();
+        for (Examined file : examined) {
+            pattern(host.folder().resolve(file.path()).normalize(), folders)
+                    .ifPresent(pattern -> groups.computeIfAbsent(pattern, any -> new ArrayList<>())
+                            .add(file));
+        }
+        // The longer ending first, since *.tpl also matches *.nomad.tpl.
+        Map<String, Rendering> families =
+                new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+        groups.forEach((pattern, members) -> {
+            List<TemplateLanguage> languages = members.stream()
+                    .flatMap(file -> file.rendering().stream())
+                    .map(Rendering::language)
+                    .toList();
+            boolean areTemplates = JobSearch.hasEndingOfTemplate(pattern)
+                    || pattern.contains("templates/")
+                    || (members.size() > 1 && languages.size() == members.size());
+            if (areTemplates && Set.copyOf(languages).size() == 1) {
+                List<Path> paths = members.stream()
+                        .map(file -> host.folder().resolve(file.path()).normalize())
+                        .toList();
+                templates.rendering(languages.get(0), paths).ifPresent(rendering -> {
+                    int anyOwner = pattern.indexOf("*/templates/");
+                    families.put(
+                            pattern,
+                            anyOwner < 0
+                                    ? rendering
+                                    : new Rendering(
+                                            rendering.language(),
+                                            rendering.recipe(),
+                                            List.of(pattern.substring(0, anyOwner) + "**")));
+                });
+            }
+        });
+        return families;
+    }
+
+    /** That of the files with its endings in its folder, or in that of any role or pack beside its own. Empty beyond the folders. */
+    private Optional<String> pattern(Path file, List<Path> folders) {
+        String name = String.valueOf(file.getFileName());
+        String files = "*" + name.substring(JobSearch.withoutEndings(name).length());
+        Path owners = file.resolveSibling("../..").normalize();
+        if (file.resolveSibling("").endsWith("templates")
+                && folders.stream().anyMatch(owners::startsWith)
+                && (owners.endsWith("roles") || Files.exists(file.resolveSibling("../metadata.hcl")))) {
+            return Optional.of(Globs.in(name(owners), "*/templates/" + files));
+        }
+        return folders.stream().anyMatch(file::startsWith) && !files.equals("*")
+                ? Optional.of(Globs.in(name(file.resolveSibling("")), files))
+                : Optional.empty();
+    }
+
+    private String name(Path path) {
+        return host.folder().relativize(path).toString();
+    }
+}
