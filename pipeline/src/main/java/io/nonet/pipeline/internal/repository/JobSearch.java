@@ -79,11 +79,6 @@ public final class JobSearch {
         }
     }
 
-    public static boolean looksLikeJob(String fileName, String text) {
-        return fileName.matches(".*\\.(" + ENDINGS + OF_TEMPLATES + ")")
-                && JOB.matcher(text).find();
-    }
-
     private static String name(Path file) {
         return String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
     }

@@ -111,7 +111,7 @@ public record JobsFile(
     /** The job files in and below its folder that it neither has in a job nor excludes. */
     public List<Path> unlisted() {
         Set<Path> listed = jobFiles();
-        return JobSearch.alsoDamaged(folder()).stream()
+        return JobSearch.below(folder()).stream()
                 .filter(file -> !listed.contains(file) && !excludes(file))
                 .toList();
     }
