@@ -23,7 +23,7 @@ public final class LinkCommands {
             name = "slow",
             header = "Delay, throttle or cut short TCP connections.",
             description = "Affects the TCP connections between two nodes, or between this host and a node, in both"
-                    + " directions, and verifies the effect. The host stands for clients on this host: your own,"
+                    + " directions, and verifies the effect. The host stands for callers on this host: your own,"
                     + " and nonet's commands too. " + ServiceSides.HELP + " Their open connections are reset first.",
             footer = {
                 "  ./nonet slow consul-0 consul-1 --latency 200ms --jitter 50ms",

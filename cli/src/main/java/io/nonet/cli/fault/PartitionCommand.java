@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "Cuts the connections between agents on different sides, open ones too, and verifies that"
                     + " they are cut.",
             "NODE is a node's name, leader:consul or leader:nomad for the current leader, or host for"
-                    + " clients on this host: your own, and nonet's commands too. datacenter:NAME stands for all nodes of one of Nomad's datacenters.",
+                    + " callers on this host: your own, and nonet's commands too. datacenter:NAME stands for all nodes of one of Nomad's datacenters.",
             ServiceSides.HELP,
             "Not cut: without --tasks, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."

@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "judge",
-        header = "Check a history of client operations for consistency violations.",
+        header = "Check a history of operations for consistency violations.",
         description = {
-            "Reads a history of client operations and checks whether everything in it is possible if the"
+            "Reads a history of operations and checks whether everything in it is possible if the"
                     + " promised consistency holds. If not, it shows the smallest part that is impossible. A"
                     + " history is a file with one JSON object per line (docs/consistency.md), the file or folder of a"
                     + " run, or latest.",

@@ -51,11 +51,11 @@ import picocli.CommandLine.Option;
             "Injects faults into a running cluster at random times, verifies and heals each one, waits"
                     + " until the cluster is ready again, and runs your check. Everything random follows from the"
                     + " seed.",
-            "With --workload several clients, each on its own agent, use the cluster during the faults."
+            "With --workload several callers, each on its own agent, use the cluster during the faults."
                     + " What they saw is checked against the guarantees of Consul and Nomad; see"
                     + " docs/consistency.md.",
             "With an option that describes a cluster, such as --config, --layout or --nomad, it launches a cluster as nonet up does, and removes it afterwards.",
-            "Exit codes: 0 if every fault took effect and was healed, the cluster became ready, clients saw no"
+            "Exit codes: 0 if every fault took effect and was healed, the cluster became ready, callers saw no"
                     + " violation and the check succeeded; 2 if inconclusive: a fault had no effect or could not be"
                     + " injected, there were too few requests, or the check for violations was undecided; otherwise"
                     + " 1. Ctrl-C heals everything."
@@ -106,7 +106,7 @@ public final class TortureCommand extends ClusterCommand {
     @Option(
             names = "--workload",
             paramLabel = "NAME",
-            description = "What clients do during the faults: register, lock, set, watch (Consul), queue or variables"
+            description = "What callers do during the faults: register, lock, set, watch (Consul), queue or variables"
                     + " (Nomad). What they saw is checked. Default: none.")
     private @Nullable Workload workload;
 
