@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.jobs.internal.render.Gaps;
+import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
@@ -14,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RenderTest {
     private TestingRepository repository;
@@ -54,6 +60,19 @@ class RenderTest {
 
         assertThat(repository.run("try", "--dry-run", "--render")).isEqualTo(ExitCode.FAILED);
         assertThat(repository.folder.resolve("ran")).exists();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'image = \"${IMAGE}\"', true", "count = 1, false"})
+    void aCommandShowsWhetherItHasPlaceholders(String template, boolean has) {
+        ObjectNode gaps = Gaps.of(TemplateLanguage.ENVSUBST, template);
+
+        assertThat(List.of(
+                        Recipe.envsubst(template, gaps, List.of()),
+                        Recipe.jinja(gaps, List.of()),
+                        Recipe.pack("", gaps, List.of())))
+                .map(recipe -> Recipe.hasPlaceholders(recipe.command()))
+                .containsOnly(has);
     }
 
     @Test

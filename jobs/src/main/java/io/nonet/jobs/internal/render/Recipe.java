@@ -34,6 +34,12 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
         return String.join("\n", lines) + "\n";
     }
 
+    /** Whether the text of such a command has values of its own, which were made up unless the user has filled them in. */
+    public static boolean hasPlaceholders(String command) {
+        return command.lines()
+                .anyMatch(line -> line.matches("placeholders=.*(\":|=).*|\\[ -n .* export .*|nomad-pack .*--var=.*"));
+    }
+
     /** A command of one line that prints the job of a template, with a placeholder for each value. */
     public static String advice(
             TemplateLanguage language, String file, String template, Map<String, String> environment) {
@@ -203,9 +209,10 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
                                 + "; env)",
                         "names=$(grep -oE '\\$[{]?[A-Z][A-Za-z0-9_]*' <\"$NONET_FILE\" | tr -d '${' | grep -vxE "
                                 + quoted(String.join("|", kept)) + " | sort -u)",
-                        "set --; for name in $(echo \"$names\"); do value=$(printf '%s\\n' \"$values\" | grep \"^$name=\" | tail -n 1); set -- \"$@\" \"$value\"; [ -n \"$value\" ]"
+                        // Arguments of env would show in the list of processes.
+                        "for name in $(echo \"$names\"); do value=$(printf '%s\\n' \"$values\" | grep \"^$name=\" | tail -n 1); [ -n \"$value\" ] && export \"$value\""
                                 + OR_FAIL,
-                        "env \"$@\" envsubst \"$(echo \"$names\" | sed 's/^/$/')\" <\"$NONET_FILE\""));
+                        "envsubst \"$(echo \"$names\" | sed 's/^/$/')\" <\"$NONET_FILE\""));
     }
 
     private static Recipe of(Program program, ObjectNode gaps, List<String> lines) {

@@ -113,7 +113,9 @@ record JobFindings(
                         "can run" + (hasStandIns ? ", with stand-ins" : ""),
                         findings,
                         Stream.concat(
-                                        Stream.of("whether the job starts: a dry run launches no cluster"),
+                                        Stream.concat(
+                                                Stream.of("whether the job starts: a dry run launches no cluster"),
+                                                notChecked.stream()),
                                         runs.stream()
                                                 .flatMap(run -> gaps(
                                                         run.substitutes(),

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.findings;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.junit.Story;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Collects the results of jobs. For those of a repository it prints a line as each has run. Thread-safe. */
 public final class JobResults {
@@ -76,8 +78,17 @@ public final class JobResults {
                 entry.render().isPresent(),
                 repository.map(listed -> place(listed, entry.line())),
                 changes);
+        Stream<String> ofTemplate = entry
+                .render()
+                .filter(Recipe::hasPlaceholders)
+                .map(any -> "the real values of its template: its render command has placeholders")
+                .stream();
         return new JobFindings(
-                entry.name(), places, entry.accepted(), isDryRun ? JobReport.DRY_RUN : JobReport.START, notChecked);
+                entry.name(),
+                places,
+                entry.accepted(),
+                isDryRun ? JobReport.DRY_RUN : JobReport.START,
+                Stream.concat(notChecked.stream(), ofTemplate).toList());
     }
 
     private Place place(Repository listed, int line) {

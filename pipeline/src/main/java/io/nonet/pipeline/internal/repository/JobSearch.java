@@ -33,7 +33,7 @@ public final class JobSearch {
     private static final Pattern JOB =
             Pattern.compile("(?m)^[ \\t]*+job[ \\t]++(?:[\\w-]++\\s*+\\{|[\"\\[{$][^\\n]{0,300}\\{)");
     private static final Pattern JOB_IN_JSON =
-            Pattern.compile("\"TaskGroups\"\\s*+:|\\A\\s*+\\{\\s*+\"job\"\\s*+:\\s*+[\\[{]");
+            Pattern.compile("\"TaskGroups\"\\s*+:|\\A\\s*+\\{\\s*+\"job\"\\s*+:\\s*+[\\[{](?s:.*)\"(group|task)\"");
     private static final Pattern TASK_IN_JSON = Pattern.compile("\"task\"\\s*+:\\s*+[\\[{]");
     private static final Pattern TASK = Pattern.compile("(?m)^[ \\t]*+task[ \\t]++\"[^\\n]{0,300}\"[ \\t]*+\\{");
     private static final Pattern FIRST_STATEMENT = Pattern.compile("(?m)^[ \\t]*+\\w.*");
