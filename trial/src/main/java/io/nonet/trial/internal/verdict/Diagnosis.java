@@ -72,7 +72,9 @@ record Diagnosis(RoundRecord round, JobRecord job, GroupRecord seen, boolean has
             causes.advice.removeIf(change -> change.stanza().equals("change_mode"));
         }
         stopOrder().ifPresent(order -> causes.findings.add(order.cause()));
-        cutOff().forEach(slow -> slow.cutOff().ifPresent(causes.findings::add));
+        cutOff().forEach(slow -> slow.cutOff()
+                .ifPresent(cause ->
+                        causes.findings.add(FindingType.CUT_OFF.finding(cause.text() + StopSignal.endedOn(seen)))));
         boolean wasStopped = round.impact().stopsInstances();
         GroupData data = new GroupData(round, seen);
         data.explain(causes);

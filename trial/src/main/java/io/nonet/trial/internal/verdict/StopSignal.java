@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.Group;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The signal with which Nomad told a task to stop.
@@ -43,6 +45,27 @@ record StopSignal(String client, String allocation, String task, long nanos, Dur
             }
         }
         return signals;
+    }
+
+    /** Sentences, after a space, about the signals on which the main tasks ended. Empty if one was killed, which has a note of its own. */
+    static String endedOn(GroupRecord seen) {
+        if (!TaskEvents.of(seen).killedAfterTimeout().isEmpty()) {
+            return "";
+        }
+        return seen.group().block().tasks().stream()
+                .filter(TaskBlock::isMain)
+                .map(task -> "task " + task.name() + " with " + nameOf(task))
+                .collect(Collectors.joining(
+                        ", and ",
+                        " Nomad stops ",
+                        ". If the program finishes its requests on another signal, make that its kill_signal."));
+    }
+
+    private static String nameOf(TaskBlock task) {
+        if (!task.killSignal().isEmpty()) {
+            return task.killSignal();
+        }
+        return task.driver().equals("docker") ? "SIGTERM, unless its image names another" : "SIGINT";
     }
 
     /** A note for each task that did not end on it. */
