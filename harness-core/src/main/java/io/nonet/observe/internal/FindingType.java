@@ -374,6 +374,11 @@ public enum FindingType {
             Accept.NO,
             "The script by which a template tells its task of a change has failed, or could not run.",
             "Mend the script, or use `change_mode = \"signal\"`. Without `fail_on_error` the task goes on, with its old settings."),
+    STALE_LEASE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "After a reboot, the CNI plugin refused an instance its address in the bridge network, because it still had the old lease.",
+            "Drain a client before you reboot it, or give the group the network mode `host`. Nomad 1.9.4 has mended this."),
     UNCHECKED_LOOKUP(
             Gravity.CAUSE,
             Accept.NO,

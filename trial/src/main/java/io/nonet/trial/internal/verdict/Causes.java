@@ -111,6 +111,13 @@ public final class Causes {
                             "Nomad killed " + one.subject() + ", since it got no token from Vault: "
                                     + Phrases.shortened(VaultLogin.reason(event), LONGEST_OUTPUT)
                                     + ". It does not restart such a task; the block reschedule decides whether and when another replaces it."));
+        } else if (event.displayMessage().contains("duplicate allocation is not allowed")) {
+            found(
+                    one.task(),
+                    FindingType.STALE_LEASE.finding("After the reboot, Nomad " + group.nomad()
+                            + " could not restore the bridge network of " + Phrases.name(one.allocation())
+                            + ", since the lease of its address was still on the disk. That fails the instance, whatever its block restart says"
+                            + (group.isSystem() ? ", and nothing reschedules one of a system job." : ".")));
         } else if (TaskEvents.isOfFailedScript(event)) {
             found(
                     one.task(),

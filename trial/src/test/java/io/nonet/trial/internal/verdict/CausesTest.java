@@ -32,6 +32,7 @@ class CausesTest {
             Driver Failure=port is already allocated                                    | | port-taken
             Task hook failed=Template failed to run script sh;Killing=;Terminated=0     | | change-script
             Task hook failed=Template ran script sh on change but it exited with code 1 | | change-script
+            Setup Failure=failed to allocate: duplicate allocation is not allowed       | | stale-lease
             Signaling=Template re-rendered;Terminated=Signal: 1                         | | ended-by-signal
             Killing=Sent interrupt;Terminated=0;Started=;Terminated=Exit Code: 2        | | task-ended
             Killing=Vault: failed to derive vault token: Vault is sealed                | | vault-login
