@@ -134,6 +134,20 @@ class JobChoiceTest {
     }
 
     @Test
+    void anAcceptedFindingDoesNotHideAnEditThatIsNotCommitted() {
+        repository.write("t.tpl", "edited before its entry");
+        repository.write(
+                "nonet.yaml",
+                "jobs: {t: {files: [t.tpl, link.nomad], render: 'false', accept: {finding: render-failed, reason: So.}}}");
+        assertThat(repository.run("try")).isEqualTo(ExitCode.OK);
+        repository.commit();
+
+        repository.write("t.tpl", "edited again");
+
+        assertThat(repository.run("try")).isEqualTo(ExitCode.INCONCLUSIVE);
+    }
+
+    @Test
     void anExcludedFileIsNamedWithItsReasonAndNotTried() {
         repository.write("nonet.yaml", FILE + "exclude: {files: [jobs/new.nomad, t.tpl], reason: Drafts}");
         repository.jobs("jobs/new.nomad");

@@ -137,13 +137,17 @@ public record Repository(
 
     /** Whether the run is green only if it gets to the end of this job. */
     public boolean mustCheck(JobEntry entry) {
+        if (!isGate) {
+            // An edit that is not committed is a change, too, unless the entry is as new.
+            return !passesOver(entry)
+                    && changed.filter(known -> known.before(entry).isPresent() && known.hasChangedFiles(entry))
+                            .isPresent();
+        }
         // A wrong setting is a finding of its own, unless any text is accepted.
         boolean acceptsAny = entry.accepted().stream()
                 .anyMatch(one -> one.text().isEmpty() && one.against().isEmpty());
-        return isGate
-                && (passesOver(entry)
-                        || changed.orElseThrow().hasChangedFiles(entry)
-                        || (acceptsAny && changed.orElseThrow().hasChangedSettings(entry)));
+        ChangedJobs known = changed.orElseThrow();
+        return passesOver(entry) || known.hasChangedFiles(entry) || (acceptsAny && known.hasChangedSettings(entry));
     }
 
     private ReadJob readOrThrow(JobEntry entry, OldFiles git) {
