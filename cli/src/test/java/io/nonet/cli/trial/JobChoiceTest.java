@@ -148,6 +148,14 @@ class JobChoiceTest {
     }
 
     @Test
+    void takesAJobWhoseFileCannotBeReadAlthoughNothingHasChanged() throws IOException {
+        Files.delete(repository.folder.resolve("jobs/plain.nomad"));
+        repository.commit();
+
+        assertThat(repository.chosenNames("--changed", "HEAD")).containsExactly("plain");
+    }
+
+    @Test
     void anExcludedFileIsNamedWithItsReasonAndNotTried() {
         repository.write("nonet.yaml", FILE + "exclude: {files: [jobs/new.nomad, t.tpl], reason: Drafts}");
         repository.jobs("jobs/new.nomad");

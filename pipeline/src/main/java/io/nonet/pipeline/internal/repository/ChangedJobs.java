@@ -57,8 +57,18 @@ public final class ChangedJobs {
     public List<JobEntry> among(List<JobEntry> jobs) {
         Set<String> asBefore = describedAsBefore();
         return jobs.stream()
-                .filter(job -> !asBefore.contains(job.name()) || hasChangedFiles(job))
+                .filter(job -> !asBefore.contains(job.name()) || hasChangedFiles(job) || !canBeRead(job))
                 .toList();
+    }
+
+    /** Else nobody knows what it reads, and its job says what is wrong. */
+    private static boolean canBeRead(JobEntry job) {
+        try {
+            job.files().forEach(InputFile::text);
+            return true;
+        } catch (WrongFileException e) {
+            return false;
+        }
     }
 
     /** Whether one of its files has changed, or one that it reads. */
