@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ record JobFindings(
      *
      * @param mustCheck whether it is a finding that the job has not got past its first step
      */
-    JobReport withChange(JobReport report, List<String> regressions, boolean mustCheck) {
+    JobReport withChange(JobReport report, List<String> regressions, BooleanSupplier mustCheck) {
         JobReport all = report;
         for (String text : regressions) {
             all = all.with(first(FindingType.REGRESSION, "", text));
@@ -58,7 +59,7 @@ record JobFindings(
                 .findFirst()
                 .map(one -> "It ended at the accepted finding " + one.id() + ", which hides whatever else is wrong: "
                         + FindingText.partOf(one.text())));
-        if (!mustCheck || why.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen)) {
+        if (why.isEmpty() || all.findings().stream().anyMatch(JobFinding::isOpen) || !mustCheck.getAsBoolean()) {
             return all;
         }
         return all.with(first(
