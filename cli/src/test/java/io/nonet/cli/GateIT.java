@@ -155,6 +155,78 @@ class GateIT {
     }
 
     @Test
+    void comparesATemplateWithWhatItsBaseRenders() throws Exception {
+        write("nonet.yaml", """
+        jobs:
+          all: {each: '*.in', stand-ins: true, render: 'sed "s/@VALUE@/$(cat $NONET_FILE.value)/" $NONET_FILE', reads: '*.value'}
+        """);
+        Map<String, String> templates = Map.of(
+                "port", JOB.replace("PORT_http", "PORT_@VALUE@"),
+                "tag", JOB.replace("web:1", "web:@VALUE@"));
+        for (var template : templates.entrySet()) {
+            write(template.getKey() + ".in", template.getValue());
+            write(template.getKey() + ".in.value", "http");
+        }
+        commit();
+        write("port.in.value", "htp");
+        write("tag.in.value", "htp");
+
+        assertThat(openFindings(failing("try", "--dry-run", "--render", "--changed", "HEAD", "--json")))
+                .singleElement()
+                .asString()
+                .contains("port.in", "NOMAD_PORT_htp");
+    }
+
+    @Test
+    void whatTheRepositoryDeploysInAnotherWayIsNoRegression() throws Exception {
+        write("nonet.yaml", "jobs: {all: {each: ., stand-ins: true}}");
+        write("deploy.sh", "nomad job run -hcl1 old/*");
+        write("given.nomad", JOB);
+        write("lost.nomad", JOB);
+        commit();
+        write("old/new.nomad", PLAIN.replace("A =", "\"a.b\" ="));
+        write("given.nomad", JOB.replace("default = 1", ""));
+        write("lost.nomad", JOB.replace("default = 1", ""));
+        write("main.tf", """
+        resource "nomad_job" "web" {
+          jobspec = file("given.nomad")
+          hcl2 { vars = { count = length(var.zones) } }
+        }
+        """);
+
+        assertThat(openFindings(failing("try", "--dry-run", "--changed", "HEAD", "--json")))
+                .singleElement()
+                .asString()
+                .contains("lost.nomad");
+    }
+
+    @Test
+    void anAcceptedErrorDoesNotCoverTheNextInTheSameList() throws Exception {
+        write("invalid.nomad", PLAIN.replace("env {", "kill_timeout = \"-1s\"\nshutdown_delay = \"-1s\"\nenv {"));
+        write("unset.nomad", "variable \"known\" {}\nvariable \"added\" {}\n" + PLAIN);
+        write("nonet.yaml", """
+        x-known: &known {finding: cannot-run, reason: It is known.}
+        jobs:
+          invalid: {files: invalid.nomad, accept: {<<: *known, text: KillTimeout}}
+          unset: {files: unset.nomad, accept: {<<: *known, text: Unset variable "known"}}
+          by-heading: {files: invalid.nomad, accept: {<<: *known, text: 'Nomad calls the job invalid: Task group plain'}}
+          by-both: {files: invalid.nomad, accept: {<<: *known, text: positive value ShutdownDelay}}
+        """);
+
+        assertThat(openFindings(failing("try", "--dry-run", "--json")))
+                .satisfiesExactlyInAnyOrder(text -> assertThat(text).contains("ShutdownDelay"), text -> assertThat(text)
+                        .contains("added"));
+    }
+
+    private static List<String> openFindings(Path result) throws IOException {
+        return new ObjectMapper()
+                .readTree(result.toFile()).findParents("accepted").stream()
+                        .filter(finding -> finding.path("accepted").isNull())
+                        .map(finding -> finding.path("text").asText())
+                        .toList();
+    }
+
+    @Test
     void aJobThatReadsTheSecretOfAnotherDoesNotGiveItAway() throws Exception {
         String secret = "hunter2-of-another-job";
         write("password", secret);

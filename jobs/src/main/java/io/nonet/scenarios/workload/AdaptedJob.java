@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -286,14 +287,14 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return found;
     }
 
-    /** Why Nomad calls the job invalid; empty if it does not. Needs no agent on that machine. */
+    /** Why Nomad calls the job invalid, with a line for each error; empty if it does not. Needs no agent on that machine. */
     public Optional<String> invalidity(Machine machine) {
-        return JobValidation.errors(machine, spec, false).map(AdaptedJob::inOneLine);
+        return JobValidation.errors(machine, spec, false).map(AdaptedJob::eachInALine);
     }
 
     /** The same for the job as a cluster of this topology would get it. Empty also if that has the wrong version, which is an obstacle. */
     public Optional<String> invalidity(Machine machine, Topology topology) {
-        return errors(machine, topology).map(AdaptedJob::inOneLine);
+        return errors(machine, topology).map(AdaptedJob::eachInALine);
     }
 
     /**
@@ -320,8 +321,11 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return JobValidation.errors(machine, fitted, isConfigured);
     }
 
-    private static String inOneLine(String errors) {
-        return String.join("; ", PlannedJob.eachWarning(errors));
+    /** Nomad nests its lists of errors. The group and the task of such a list stay in the line of its first error. */
+    private static String eachInALine(String errors) {
+        return Stream.of(errors.replaceAll("\\d+ errors? occurred:\\s*\\* ", "").split("(?m)^\\s*\\* ", -1))
+                .map(error -> error.replaceAll("\\s+", " ").strip())
+                .collect(Collectors.joining("\n"));
     }
 
     /** Nomad's refusal of the job, which may be due to a substitute. */

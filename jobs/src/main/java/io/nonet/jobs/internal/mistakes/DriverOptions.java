@@ -126,13 +126,19 @@ record DriverOptions(Map<String, Type> types, List<String> required, boolean isC
      * @param knowsAllNames whether any unknown option counts, and not only a slip
      */
     List<String> mistakesIn(JsonNode config, boolean knowsAllNames) {
+        List<String> found = mistakesInPart(config, knowsAllNames);
+        return found.isEmpty()
+                ? required.stream()
+                        .filter(name -> !config.hasNonNull(name))
+                        .map(name -> "needs the option " + name)
+                        .toList()
+                : found;
+    }
+
+    /** The same for options that Nomad adds to its own, as those of a {@code sidecar_task}. */
+    List<String> mistakesInPart(JsonNode config, boolean knowsAllNames) {
         List<String> found = new ArrayList<>();
         check("", config, knowsAllNames && isComplete, found::add);
-        if (found.isEmpty()) {
-            required.stream()
-                    .filter(name -> !config.hasNonNull(name))
-                    .forEach(name -> found.add("needs the option " + name));
-        }
         return found;
     }
 

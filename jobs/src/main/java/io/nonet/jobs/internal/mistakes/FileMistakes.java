@@ -5,6 +5,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.GoTemplate;
@@ -17,11 +18,17 @@ import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what keeps a job from ever starting, although Nomad accepts it. Each text begins with its line. */
 public final class FileMistakes {
+    /** {@code SignalLookup} of consul-template on Unix, with the two that only older versions have. */
+    private static final List<String> SIGNALS = List.of("""
+        SIGNULL SIGABRT SIGALRM SIGBUS SIGCHLD SIGCONT SIGFPE SIGHUP SIGILL SIGINT SIGIO SIGIOT SIGKILL SIGPIPE SIGPROF SIGQUIT SIGSEGV
+        SIGSTOP SIGSYS SIGTERM SIGTRAP SIGTSTP SIGTTIN SIGTTOU SIGURG SIGUSR1 SIGUSR2 SIGWINCH SIGXCPU SIGXFSZ""".split("\\s+", -1));
+
     private final JsonNode json;
     private final JobModel job;
     private final boolean knowsAllNames;
@@ -55,7 +62,9 @@ public final class FileMistakes {
             found.addAll(new PortLabels(group).inServices());
             group.tasks().stream()
                     .filter(task -> task.settings().get().hasEmptyImage())
-                    .forEach(task -> found.add(task.origin().locate("task " + task.name() + " has an empty image")));
+                    .forEach(task -> found.add(task.origin()
+                            .locate("task " + task.name() + " has an empty image, or one with an empty part")));
+            group.tasks().forEach(task -> found.addAll(inSignals(task)));
             for (TemplateBlock template : group.templates()) {
                 inText(template.content().get())
                         .ifPresent(mistake -> found.add(template.origin()
@@ -63,6 +72,22 @@ public final class FileMistakes {
             }
         }
         return found;
+    }
+
+    /** Nomad places a task only on a client that has all its signals. */
+    private static List<String> inSignals(TaskBlock task) {
+        return Stream.concat(
+                        Stream.of(task.killSignal()),
+                        task.templates().stream()
+                                .filter(template -> template.changeMode().equals("signal"))
+                                .map(TemplateBlock::changeSignal))
+                .filter(signal -> !signal.isEmpty()
+                        && !signal.contains(TemplateData.PLACEHOLDER)
+                        && !SIGNALS.contains(signal.toUpperCase(Locale.ROOT)))
+                .map(signal -> task.origin()
+                        .locate("task " + task.name() + " has the signal \"" + VisibleText.of(signal)
+                                + "\", which no client knows" + Typos.suggestion(signal, SIGNALS)))
+                .toList();
     }
 
     /** Those in the drivers of tasks and in their settings, which stand-ins replace. */
@@ -86,12 +111,17 @@ public final class FileMistakes {
                         .forEach(mistake -> found.add(block.locate(driver + mistake)));
             }
         }
+        job.proxies().stream().filter(ProxyBlock::runsInDocker).forEach(proxy -> proxy.ownProgram()
+                .ifPresent(task -> DriverOptions.of("docker")
+                        .mistakesInPart(json.at(task.pointer()).path("Config"), knowsAllNames)
+                        .forEach(mistake ->
+                                found.add(task.locate("the driver of task " + proxy.taskName() + " " + mistake)))));
         return found;
     }
 
     private Optional<String> inText(GoTemplate template) {
         TemplateSyntax syntax = template.syntax();
-        return syntax.error().or(() -> syntax.unknownFunctions().stream()
+        return syntax.error().or(template::wrongVariable).or(() -> syntax.unknownFunctions().stream()
                 .filter(name -> !name.equals(TemplateData.PLACEHOLDER))
                 .filter(name -> knowsAllNames
                         || Typos.meant(name, TemplateSyntax.FUNCTIONS).isPresent())

@@ -36,9 +36,10 @@ public record DriverSettings(
         namespaceModes = Collections.unmodifiableMap(new LinkedHashMap<>(namespaceModes));
     }
 
-    /** As from a variable whose default is empty. */
+    /** Whether its image, or the registry, name or tag of that, is empty, as from a variable without a value. */
     public boolean hasEmptyImage() {
-        return image.filter(String::isBlank).isPresent();
+        return image.filter(name -> name.matches("\\s*|:.*|/.*:.*|.*[:/@]|.*/:.*"))
+                .isPresent();
     }
 
     /** For the image's registry. */

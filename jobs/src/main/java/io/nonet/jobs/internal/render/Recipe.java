@@ -21,7 +21,11 @@ import java.util.stream.Stream;
  * @param lines each is a whole command
  */
 public record Recipe(Program program, List<String> placeholders, List<String> lines) {
+    /** Begins a line that names placeholders whose values are not in the command. */
+    public static final String MORE_PLACEHOLDERS = "# and placeholders for ";
+
     private static final String TEMPORARY = "tmp=$(mktemp -d); trap 'rm -rf \"$tmp\"' EXIT";
+    private static final String PACK = "nomad-pack render";
     private static final String SAVE = "printf %s \"$placeholders\" >\"$tmp/values.json\"";
     private static final String OR_FAIL = " || { echo \"No value for $name\" >&2; exit 1; }; done";
 
@@ -37,7 +41,13 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
     /** Whether the text of such a command has values of its own, which were made up unless the user has filled them in. */
     public static boolean hasPlaceholders(String command) {
         return command.lines()
-                .anyMatch(line -> line.matches("placeholders=.*(\":|=).*|\\[ -n .* export .*|nomad-pack .*--var=.*"));
+                .anyMatch(line -> line.startsWith(MORE_PLACEHOLDERS)
+                        || line.matches("placeholders=.*(\":|=).*|\\[ -n .* export .*|nomad-pack .*--var=.*"));
+    }
+
+    /** Whether a text is such a command. Wherever that has a word with a file of values, more such words may follow. */
+    public static boolean isOne(String command) {
+        return command.startsWith("set -e\nplaceholders=");
     }
 
     /** A command of one line that prints the job of a template, with a placeholder for each value. */
@@ -127,11 +137,20 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
         lines.addAll(checks);
         lines.add(TEMPORARY);
         lines.add(
-                "nomad-pack render" + (hasFirstSyntax(templates) ? " --parser-v1" : "")
+                PACK + (hasFirstSyntax(templates) ? " --parser-v1" : "")
                         + words("--var=", assignments(gaps))
                         + " --to-dir \"$tmp/out\" \"$(cd -- \"$pack\"; pwd)\" >\"$tmp/log\" || { code=$?; cat \"$tmp/log\" >&2; exit $code; }");
         lines.add("cat \"$tmp\"/out/*/\"$(basename -- \"$NONET_FILE\" .tpl)\"");
         return of(Program.NOMAD_PACK, gaps, lines);
+    }
+
+    public static boolean isOfPack(String command) {
+        return command.contains(PACK);
+    }
+
+    /** Such a command with one more file of variables. */
+    public static String packWith(String command, String file) {
+        return command.replace(PACK, PACK + words("--var-file=", List.of(file)));
     }
 
     /** Whether a pack has {@code .my.count}, as before nomad-pack 0.1, and not {@code var "count" .}. */

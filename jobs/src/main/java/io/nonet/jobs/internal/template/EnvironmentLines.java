@@ -6,11 +6,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The lines of a template with {@code env = true}. Nomad fails the task unless each is empty, a comment or {@code NAME=VALUE}. A name has
@@ -21,6 +23,10 @@ final class EnvironmentLines {
     static final String NAME = "PLACEHOLDER=";
 
     private static final Pattern ACCEPTED = Pattern.compile("(?s)|#.*|(export )?[A-Za-z_][\\w.]*\\s*=.*");
+
+    /** A line without an action that has no equals sign, or a value whose quotation mark is not closed. */
+    private static final Pattern REFUSED =
+            Pattern.compile("(?md)^[ \\t]*+[^\\s=#\\x00][^\\n=\\x00]*+(= *+(\"[^\"\\n\\x00]*+|'[^'\\n\\x00]*+))?$");
 
     private static final Set<String> BLOCKS = Set.of("with", "if", "range", "define", "block");
 
@@ -98,6 +104,28 @@ final class EnvironmentLines {
         StringBuilder named = new StringBuilder(text);
         insertions.descendingMap().forEach((at, inserted) -> named.insert(at.intValue(), inserted));
         return named.toString();
+    }
+
+    /** The first that is certain: a trim marker may join a row to another, and a definition may be quoted. */
+    Optional<Integer> refusedRow() {
+        if (actions.stream().anyMatch(action -> action.get(0).text().equals("define"))) {
+            return Optional.empty();
+        }
+        return REFUSED.matcher(literal)
+                .results()
+                .filter(row -> !row.group().contains(TemplateData.PLACEHOLDER)
+                        && !row.group().strip().equals("{}"))
+                .filter(row -> !isTrimmed(row.start() - 1, -1) && !isTrimmed(row.end(), 1))
+                .findFirst()
+                .map(row -> (int) text.substring(0, row.end()).lines().count());
+    }
+
+    /** Whether the next thing in that direction is an action with a hyphen at its delimiter. */
+    private boolean isTrimmed(int from, int direction) {
+        return IntStream.iterate(from, at -> at >= 0 && at < text.length(), at -> at + direction)
+                .dropWhile(at -> Character.isWhitespace(text.charAt(at)))
+                .takeWhile(at -> literal.charAt(at) == MASK && !Character.isWhitespace(text.charAt(at)))
+                .anyMatch(at -> text.charAt(at) == '-');
     }
 
     private static boolean prints(List<Token> action) {

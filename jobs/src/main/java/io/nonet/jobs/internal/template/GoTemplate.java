@@ -77,6 +77,13 @@ public final class GoTemplate {
         return new TemplateSyntax(text, lexed);
     }
 
+    /** If it sets the task's variables: the first line of it that Nomad is certain to refuse, in words. */
+    public Optional<String> wrongVariable() {
+        return lines.flatMap(EnvironmentLines::refusedRow)
+                .map(row -> "has env = true, and row " + row
+                        + " of its text lacks an equals sign or a closing quotation mark");
+    }
+
     /** In their order; each after those in its arguments. */
     public List<TemplateCall> calls() {
         return sites.stream().map(CallSite::call).toList();

@@ -30,14 +30,16 @@ final class Lexer {
      * @param actions the tokens of each action that has some, without comments and trim markers
      * @param inActions the places of all characters that are not printed as they are, with the delimiters
      * @param unclosed where an action begins that has no end
+     * @param empty where one begins that has neither a token nor a comment
      */
-    record Lexed(List<List<Token>> actions, BitSet inActions, OptionalInt unclosed) {}
+    record Lexed(List<List<Token>> actions, BitSet inActions, OptionalInt unclosed, OptionalInt empty) {}
 
     static Lexed read(String text, String left, String right) {
         Lexer lexer = new Lexer(text);
         List<List<Token>> actions = new ArrayList<>();
         BitSet inActions = new BitSet();
         OptionalInt unclosed = OptionalInt.empty();
+        OptionalInt empty = OptionalInt.empty();
         while (lexer.skipPast(left)) {
             int start = lexer.at - left.length();
             List<Token> tokens = lexer.tokensUntil(right);
@@ -45,10 +47,12 @@ final class Lexer {
                 unclosed = OptionalInt.of(start);
             } else if (!tokens.isEmpty()) {
                 actions.add(tokens);
+            } else if (!text.substring(start, lexer.at).contains("/*")) {
+                empty = OptionalInt.of(start);
             }
             inActions.set(start, lexer.at);
         }
-        return new Lexed(actions, inActions, unclosed);
+        return new Lexed(actions, inActions, unclosed, empty);
     }
 
     private List<Token> tokensUntil(String right) {

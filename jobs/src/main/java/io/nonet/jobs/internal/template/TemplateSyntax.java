@@ -39,6 +39,7 @@ public final class TemplateSyntax {
         this.text = text;
         lexed.actions().forEach(this::read);
         lexed.unclosed().ifPresent(start -> wrong("an action that is not closed", start));
+        lexed.empty().ifPresent(start -> wrong("an empty action", start));
         open.forEach(block -> wrong("no end for the " + block.text(), block.start()));
     }
 

@@ -28,6 +28,7 @@ class FileMistakesTest {
             lxc      | 'anything':'a'                                                     |
             docker   | 'imgae':'a'                                                        | imgae
             docker   | 'image':''                                                         | image
+            docker   | 'image':'a:'                                                       | image
             docker   | 'image':'a','port':['http']                                        | port
             docker   | 'image':'a','restart':'always'                                     | restart
             docker   | 'image':'a','args':'-v'                                            | args
@@ -72,6 +73,19 @@ class FileMistakesTest {
 
         assertThat(mistakes(group, true)).hasSize(2);
         assertThat(mistakes(group, false)).hasSize(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        'Tasks':[{'KillSignal':'SIGINT','Templates':[{'ChangeMode':'signal','ChangeSignal':'sighup'}]}] |
+        'Tasks':[{'Templates':[{'ChangeMode':'restart','ChangeSignal':'unused'}]}]                      |
+        'Tasks':[{'Templates':[{'ChangeMode':'signal','ChangeSignal':'SIGHPU'}]}]                       | SIGHPU
+        'Tasks':[{'KillSignal':'TERM'}]                                                                 | TERM
+        'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'Config':{'tty':true}}}}]            |
+        'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'Config':{'imgae':'a'}}}}]           | imgae
+        """)
+    void findsWrongSignalsAndOptionsOfSidecars(String group, @Nullable String word) {
+        assertNames(word, mistakes(group, true));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateSyntaxTest {
@@ -30,6 +31,7 @@ class TemplateSyntaxTest {
                 "{{ key \"a\" } {{ . }}",
                 "{{ key \"a }}\n}}",
                 "{{ else }}",
+                "{{- }}",
                 "{{ env 'HOME' }}",
                 "{{ if . }}{{ else if }}{{ end }}",
                 "{{ if }}{{ end }}",
@@ -38,6 +40,25 @@ class TemplateSyntaxTest {
             })
     void findsWhatGoRefuses(String text) {
         assertThat(syntax(text).error()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        true  | A=1~B: 2
+        true  | {{ if . }}~  B~{{ end }}
+        true  | A="one~
+        false | A="it's"~  # B: 2~ ~C=
+        false | A="{{ . }}~{{ key "lines" }}
+        false | A={{ . -}}~ rest
+        false | NAME~{{- . }}=1
+        false | {{/*~words~*/}}
+        false | {{ define "a" }}~words~{{ end }}
+        """)
+    void findsTheLinesThatSetNoVariable(boolean isRefused, String lines) {
+        assertThat(GoTemplate.read(lines.replace('~', '\n'), "", "", true, Map.of())
+                        .wrongVariable()
+                        .isPresent())
+                .isEqualTo(isRefused);
     }
 
     @Test

@@ -105,7 +105,7 @@ record JobFindings(
     JobReport of(List<DryRun> runs) {
         List<JobFinding> findings = runs.stream()
                 .flatMap(run -> run.missing().stream()
-                        .flatMap(lack -> FindingText.errors(lack).stream())
+                        .flatMap(lack -> FindingText.errors(lack, accepted).stream())
                         .map(lack -> first(FindingType.CANNOT_RUN, run.file(), lack)))
                 .toList();
         boolean hasStandIns = runs.stream().anyMatch(run -> run.substitutes().standIns());

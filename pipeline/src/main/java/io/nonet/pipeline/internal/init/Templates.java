@@ -10,6 +10,7 @@ import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.render.TemplateLine;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.repository.JobSearch;
+import io.nonet.pipeline.internal.repository.TemplateInputs;
 import io.nonet.pipeline.internal.terraform.HclText;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
 import io.nonet.pipeline.internal.terraform.TemplateUse;
@@ -33,10 +34,7 @@ import java.util.stream.Stream;
 
 /** Tells how the templates of a repository are rendered, from the files around them. It runs nothing. Thread-safe. */
 final class Templates {
-    private static final Pattern FILE_NAME =
-            Pattern.compile("[\"'](?:\\$\\{path\\.\\w++}/)?([\\w./-]{1,200}+)(?=[\"'$])");
-    private static final Pattern READS_FILE =
-            Pattern.compile("\\b(include|import|extends|lookup|fileContents|(template)?file\\w{0,20}\\()");
+
     private static final Set<String> SET_BY_ANSIBLE =
             Set.of("ansible_managed", "inventory_hostname", "playbook_dir", "hostvars", "omit");
 
@@ -212,23 +210,8 @@ final class Templates {
         return template.resolveSibling("..").normalize();
     }
 
-    /** The files that a text includes or reads by a path from one of these folders, and those that they name in turn. */
     private Set<Path> named(String text, List<Path> folders) {
-        Set<Path> found = new LinkedHashSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(text));
-        while (!open.isEmpty()) {
-            List<Path> files = open.pop()
-                    .lines()
-                    .filter(READS_FILE.asPredicate())
-                    .flatMap(line -> FILE_NAME.matcher(line).results())
-                    .flatMap(name -> Stream.of(name.group(1), "files/" + name.group(1)))
-                    .flatMap(name ->
-                            folders.stream().map(folder -> folder.resolve(name).normalize()))
-                    .filter(file -> Collections.binarySearch(sources.files, file) >= 0)
-                    .toList();
-            files.stream().filter(found::add).map(Sources::text).forEach(open::push);
-        }
-        return found;
+        return TemplateInputs.named(text, folders, file -> Collections.binarySearch(sources.files, file) >= 0);
     }
 
     private List<String> patterns(Collection<Path> files) {

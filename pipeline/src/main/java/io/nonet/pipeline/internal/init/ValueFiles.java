@@ -2,16 +2,14 @@ package io.nonet.pipeline.internal.init;
 
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.repository.JobSearch;
-import io.nonet.pipeline.internal.terraform.HclText;
+import io.nonet.pipeline.internal.repository.TemplateInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,7 +20,6 @@ record ValueFiles(Sources sources) {
                     + "([^/]*/){0,2}[^/]*\\.(ya?ml|json)";
     private static final String OF_INVENTORY =
             "(([^/]*/){0,2}(group|host)_)?vars/([^/]*/)?[^/.]*(.*\\.ya?ml)?|[^/]*var(iable)?s\\.ya?ml";
-    private static final Pattern KEY = Pattern.compile("(?:export |variable )?[\"']?(\\w++)[\"']? *+[:={]");
 
     /** Whether Ansible renders it. */
     boolean isOfAnsible(Path template) {
@@ -98,19 +95,7 @@ record ValueFiles(Sources sources) {
         return chosen;
     }
 
-    /** The text of each variable in a file, by its name. In YAML, HCL and {@code .env} alike, a variable begins in the first column. */
     static Map<String, String> entries(Path file) {
-        Map<String, String> entries = new HashMap<>();
-        String text = Sources.text(file);
-        if (text.stripLeading().startsWith("{")) {
-            return HclText.entries(text.stripLeading().substring(1));
-        }
-        for (String part : text.split("\\n(?=[\\w\"'])", -1)) {
-            Matcher key = KEY.matcher(part);
-            if (key.lookingAt()) {
-                entries.put(key.group(1), part.substring(key.end()));
-            }
-        }
-        return entries;
+        return TemplateInputs.values(Sources.text(file));
     }
 }

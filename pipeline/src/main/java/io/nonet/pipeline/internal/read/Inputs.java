@@ -53,6 +53,12 @@ record Inputs(List<String> asked, List<String> lacking) {
                         .toList());
     }
 
+    /** The same if it gets these in a way that Nonet does not take. */
+    Inputs with(List<String> given) {
+        return new Inputs(
+                asked, lacking.stream().filter(one -> !given.contains(one)).toList());
+    }
+
     /** What it lacks by a change: it had that thing, or had one that it no longer asks for, or the name is a slip. A new need is none of that. */
     List<String> lostSince(Inputs old) {
         List<String> lost = new ArrayList<>();

@@ -14,6 +14,7 @@ import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -93,15 +94,27 @@ public final class Regressions {
                 && now.inputs().stream().allMatch(kind -> kind.lacking().isEmpty())) {
             return found;
         }
-        Optional<Version> old = oldText.isEmpty() || entry.render().isPresent() ? Optional.empty() : before(path);
-        if (now.isHcl1() && old.map(one -> !one.isHcl1()).orElse(oldText.isEmpty())) {
+        Optional<Version> old = oldText.isEmpty() ? Optional.empty() : before(path);
+        if (now.isHcl1()
+                && old.map(one -> !one.isHcl1()).orElseGet(() -> oldText.isEmpty() && !changes.baseUsesHcl1())) {
             found.add("it needs " + MadeUp.HCL1 + ". Run nomad job validate to see why");
         }
         List<Inputs> former = old.map(Version::inputs).orElse(List.of());
+        List<String> given = former.isEmpty() ? List.of() : givenByTerraform(path);
         for (int kind = 0; kind < former.size(); kind++) {
-            found.addAll(now.inputs().get(kind).lostSince(former.get(kind)));
+            found.addAll(now.inputs().get(kind).with(given).lostSince(former.get(kind)));
         }
         return found;
+    }
+
+    /** The variables that all resources of this file have, in the words of {@link Inputs}. */
+    private List<String> givenByTerraform(Path path) {
+        return changed.terraform().resources(path).stream()
+                .map(resource -> resource.variables().keySet().stream()
+                        .map(MadeUp::variable)
+                        .toList())
+                .reduce((some, others) -> some.stream().filter(others::contains).toList())
+                .orElse(List.of());
     }
 
     /** A repository has all files of its jobs, except those that it ignores. */
@@ -131,6 +144,9 @@ public final class Regressions {
         JobEntry old = changed.before(entry)
                 .map(one -> one.with(repository.given().all()))
                 .orElse(entry);
+        if (old.render().isPresent() && !repository.renders()) {
+            return Optional.empty();
+        }
         try {
             Reading reading = repository.readingOf(changes.former(path));
             FileScope scope = reading.scopeOf(path);
@@ -140,16 +156,29 @@ public final class Regressions {
             Settings settings = withFiles(
                     old.resolved(repository.host().environment()),
                     file -> changes.has(file) ? inTree.apply(file) : file);
+            Path folder = inTree.apply(repository.host().folder());
             List<JobFile> files = Stream.concat(Stream.of(path), old.files().stream())
                     .map(inTree)
                     .distinct()
-                    .map(one -> JobSettings.apply(settings, JobFile.read(one)).withReading(reading.in(scope.in(tree))))
+                    .map(one -> old.render()
+                            .map(command -> render(command, folder, one))
+                            .orElseGet(() -> JobFile.read(one)))
+                    .map(one -> JobSettings.apply(settings, one).withReading(reading.in(scope.in(tree))))
                     .toList();
             return Optional.of(new Version(parser.apply(JobFile.together(files).get(0))));
-        } catch (JobFileException | WrongFileException | WrongSettingException e) {
+        } catch (JobFileException | WrongFileException | WrongSettingException | Render.FailedException e) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** One at a time, as those of the change: the commands share the copy of the base, and may write there. */
+    private JobFile render(String command, Path folder, Path template) {
+        String name = folder.relativize(template).toString();
+        synchronized (git) {
+            repository.say(entry, "renders " + name + " as it was before the change, with: " + command);
+            return Render.run(command, folder, name);
         }
     }
 

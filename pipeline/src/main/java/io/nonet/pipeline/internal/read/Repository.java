@@ -201,7 +201,8 @@ public record Repository(
                 ? changed.flatMap(known ->
                                 known.changes().removedButReadBy(jobFile, FileScope.of(jobFile, host.folder())))
                         .map(removed -> shown(jobFile) + " reads " + shown(removed) + ", which was removed.")
-                : Optional.of(shown(jobFile) + ": no such job file");
+                : Optional.of(
+                        shown(jobFile) + ": no such job file. If it has moved or is gone, change or remove its entry.");
     }
 
     private void requireFiles(JobEntry entry) {
@@ -264,7 +265,7 @@ public record Repository(
         return host.folder().relativize(path).toString();
     }
 
-    private void say(JobEntry entry, String words) {
+    void say(JobEntry entry, String words) {
         host.say("nonet: job " + VisibleText.of(entry.name()) + " " + words);
     }
 

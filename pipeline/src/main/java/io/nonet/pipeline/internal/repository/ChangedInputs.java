@@ -6,6 +6,7 @@ import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFile;
@@ -62,7 +63,17 @@ final class ChangedInputs {
                         .map(pattern -> new FilePattern(file.folder(), pattern))
                         .anyMatch(pattern -> changed.stream().anyMatch(pattern::matches))
                 || job.settings().paths(TopologyKeys.CONFIG).stream().anyMatch(this::configuresAChange)
-                || job.files().stream().anyMatch(own -> callsForAChange(job, own));
+                || job.files().stream().anyMatch(own -> callsForAChange(job, own))
+                || (job.render().isPresent() && job.files().stream().anyMatch(this::includesAChange));
+    }
+
+    private boolean includesAChange(Path template) {
+        return TemplateInputs.named(
+                        Sources.text(template),
+                        FileScope.of(template, file.folder()).folders(),
+                        part -> changed.contains(part) || Files.isRegularFile(part))
+                .stream()
+                .anyMatch(this::isChanged);
     }
 
     private boolean configuresAChange(Path topology) {
@@ -78,7 +89,7 @@ final class ChangedInputs {
     /** Any word of a command or a request may be a file, as in {@code -var-file=values.yaml} and {@code @body.json}. */
     private static Stream<String> wordsOf(JobEntry job) {
         return Stream.concat(
-                        job.render().stream(),
+                        job.render().map(command -> command.replaceAll("(?m)^#.*", "")).stream(),
                         Stream.of(TrialKeys.CHECK, TrialKeys.REQUEST, TrialKeys.RECORDS, TrialKeys.FROM)
                                 .flatMap(key -> job.settings().texts(key).stream()))
                 .map(text -> text.replaceAll("\\$(PWD|\\{PWD})\"?/", ""))

@@ -6,6 +6,8 @@ import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TopologyFileException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the jobs that changes may affect: by their files, by the files that they read, and by their lines in {@code nonet.yaml}. */
 public final class ChangedJobs {
@@ -28,6 +31,8 @@ public final class ChangedJobs {
 
     /** Empty if there was none, or it was wrong. Then no job has passed with it. */
     private final Optional<JobsFile> old;
+
+    private @Nullable TerraformCode terraform;
 
     public ChangedJobs(JobsFile file, Changes changes) {
         this.file = file;
@@ -51,6 +56,13 @@ public final class ChangedJobs {
 
     public Changes changes() {
         return changes;
+    }
+
+    public synchronized TerraformCode terraform() {
+        if (terraform == null) {
+            terraform = new TerraformCode(new Sources(file.folder()));
+        }
+        return terraform;
     }
 
     /** Those of these jobs of the file, which may have got more settings. */
@@ -96,7 +108,7 @@ public final class ChangedJobs {
                 .findFirst();
     }
 
-    /** Jobs for what has changed and is in no entry: job files, the files that those read, and files of variables. */
+    /** Jobs for what has changed and is in no entry: job files, the files that those read, and other values of a job. */
     public List<JobEntry> unlisted() {
         Set<Path> listed = file.jobFiles();
         List<Path> loose = changed.stream()
@@ -115,9 +127,13 @@ public final class ChangedJobs {
                 .toList();
         List<JobEntry> found =
                 new ArrayList<>(others.stream().filter(this::needsAJobOfItsOwn).toList());
-        VariableFiles variables = new VariableFiles(
-                Stream.concat(file.jobs().stream(), others.stream()).toList(), changes);
+        List<JobEntry> all =
+                Stream.concat(file.jobs().stream(), others.stream()).toList();
+        VariableFiles variables = new VariableFiles(all, changes);
         loose.forEach(path -> variables.jobWith(path, file.shown(path)).ifPresent(found::add));
+        found.addAll(new OtherEnvironments(file, changes).jobs(new Sources(file.folder()).files));
+        TerraformVariants variants = new TerraformVariants(file, inputs, terraform());
+        all.forEach(job -> found.addAll(variants.of(job)));
         return found;
     }
 

@@ -151,6 +151,12 @@ public final class Changes {
                 .findFirst();
     }
 
+    /** Whether a file of the base runs Nomad with its old parser. */
+    public boolean baseUsesHcl1() {
+        return git.run("grep", "--quiet", "-I", "-E", "-e", "nomad .* --?hcl1|^ *hcl1 *= *true", base, "--")
+                .hasSucceeded();
+    }
+
     /** Whether Git keeps a file out of the repository, as one with secrets. */
     public boolean ignores(Path file) {
         return new Git(git.folder(), Map.of())

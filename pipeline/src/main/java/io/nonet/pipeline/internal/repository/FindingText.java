@@ -1,7 +1,9 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.observe.internal.FindingType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,12 @@ public final class FindingText {
     /** How a list of the reasons why a job cannot run begins each. */
     private static final String ITEM = "\n  - ";
 
+    /** How a dry run begins the errors of Nomad's validation, each of which has a line. */
+    private static final String INVALID = "Nomad calls the job invalid: ";
+
+    /** The variables without a value, and the remedy for all. */
+    private static final Pattern UNSET = Pattern.compile("(Unset variable \".*\")(\\. .*)");
+
     private static final Pattern SUBJECT = Pattern.compile("(?i)\\b(?:service|group|task) [\\w.-]*\\w");
 
     private FindingText() {}
@@ -30,10 +38,33 @@ public final class FindingText {
                 .orElse("");
     }
 
+    /** The {@link #errors(String)}, unless an entry accepts their list as one finding: by its heading, or by words of several. */
+    public static List<String> errors(String whole, List<Accepted> accepted) {
+        List<String> errors = errors(whole);
+        boolean isOne = accepted.stream().anyMatch(entry -> {
+            Predicate<String> isCovered = text -> entry.covers(FindingType.CANNOT_RUN.id(), "", text);
+            return isCovered.test(whole)
+                    && (entry.text().startsWith(INVALID) || errors.stream().noneMatch(isCovered));
+        });
+        return isOne ? List.of(whole) : errors;
+    }
+
     /** One text for each reason in a list, or for each error of Nomad's parser. Other lines stay with the error before them, or with the first. */
     public static List<String> errors(String whole) {
         if (whole.contains(" cannot run:" + ITEM)) {
             return Stream.of(whole.split(ITEM, -1)).skip(1).toList();
+        }
+        if (whole.startsWith(INVALID)) {
+            return whole.substring(INVALID.length())
+                    .lines()
+                    .map(INVALID::concat)
+                    .toList();
+        }
+        Matcher unset = UNSET.matcher(whole);
+        if (unset.matches()) {
+            return Stream.of(unset.group(1).split(", ", -1))
+                    .map(one -> one + unset.group(2))
+                    .toList();
         }
         List<String> errors = new ArrayList<>();
         List<String> lines = new ArrayList<>();
@@ -56,7 +87,8 @@ public final class FindingText {
                 text.substring(isOfParser ? place.end() : 0).lines().findFirst().orElse(""));
         return (isOfParser
                         ? line.replaceFirst("(\\. |\\.?, and \\d+ other).*", "")
-                        : line.replaceFirst("^.*?\\bline \\d+: ", "")
+                        : line.replace(INVALID, "")
+                                .replaceFirst("^.*?\\bline \\d+: ", "")
                                 .replaceFirst("(?<=.{20})(\\. |; |, but |, which ).*", ""))
                 .replaceFirst(LONGEST_PART, "$1");
     }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A job in {@code nonet.yaml} with the defaults that it does not replace, or files on the command line.
@@ -42,6 +43,18 @@ public record JobEntry(
     /** The same settings for another job. */
     JobEntry as(String otherName, List<Path> otherFiles) {
         return new JobEntry(otherName, line, otherFiles, render, reads, accepted, settings);
+    }
+
+    /** The same job with other values, by this command and from these files. */
+    JobEntry variant(String values, Optional<String> command, List<String> moreReads) {
+        return new JobEntry(
+                name + " with " + values,
+                line,
+                files,
+                command,
+                Stream.concat(reads.stream(), moreReads.stream()).toList(),
+                accepted,
+                settings);
     }
 
     /**

@@ -27,8 +27,8 @@ public final class JobSearch {
             "|j2|jinja2?|tpl|tftpl|tmpl|template|in|levant|ctmpl|gotmpl|envsubst|erb";
     private static final Pattern USUAL_NAME = Pattern.compile("(?s).*\\.(" + ENDINGS + OF_TEMPLATES + ")");
     private static final Pattern JOB_NAME = Pattern.compile("(?s).*\\.(nomad|nmd)(\\.(hcl" + OF_TEMPLATES + ")){0,3}");
-    private static final Pattern TEXT_OR_COPY =
-            Pattern.compile("(?s).*(\\.(mdx?|rst|adoc|txt|tf|bak|backup|old|orig|rej|disabled|golden|log)|~)");
+    private static final Pattern TEXT_OR_COPY = Pattern.compile(
+            "(?s).*(\\.(mdx?|rst|adoc|txt|tf|bak|backup|old|orig|rej|disabled|golden|log)|~)|(docker|container|make|vagrant)file\\..*");
 
     private static final Pattern JOB =
             Pattern.compile("(?m)^[ \\t]*+job[ \\t]++(?:[\\w-]++\\s*+\\{|[\"\\[{$][^\\n]{0,300}\\{)");
@@ -106,7 +106,8 @@ public final class JobSearch {
             return false;
         }
         boolean isUsual = USUAL_NAME.matcher(name).matches();
-        String start = text.substring(0, Math.min(text.length(), isUsual ? READ : READ_OF_OTHERS));
+        String start = text.substring(0, Math.min(text.length(), isUsual ? READ : READ_OF_OTHERS))
+                .replaceFirst("(?s)\\A\\s*+/\\*.*?\\*/", "");
         String first = FIRST_STATEMENT
                 .matcher(start)
                 .results()

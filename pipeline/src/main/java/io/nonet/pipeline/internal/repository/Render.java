@@ -1,11 +1,12 @@
 package io.nonet.pipeline.internal.repository;
 
 import io.nonet.cluster.ShutdownHook;
+import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.observe.FileErrors;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
-import io.nonet.pipeline.internal.terraform.TemplateUse;
+import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.trial.internal.git.TemporaryFolder;
@@ -30,6 +31,7 @@ public final class Render {
     private static final int SHOWN_LINES = 20;
     private static final int SHOWN_BYTES = 8000;
     private static final String MODULE = "NONET_MODULE";
+    private static final String CALL = "# with the values of ";
     private static final String UNKNOWN = "(known after apply)";
     private static final Pattern HEREDOC = Pattern.compile("(?s)\\s*+<<(EOT_*+)\\r?\\n(.*\\n)\\1\\s*+");
 
@@ -69,9 +71,9 @@ public final class Render {
             shell.environment().keySet().retainAll(environment.keySet());
             shell.environment().putAll(environment);
             shell.environment().put("NONET_FILE", template);
-            if (command.contains(MODULE)) {
+            if (usesTerraform(command)) {
                 Path module = Files.createDirectory(outputs.path.resolve("module"));
-                excerpt(folder, template).write(module);
+                excerpt(command, folder, template).write(module);
                 shell.environment().put(MODULE, module.toString());
             }
             Optional<String> problem = await(shell.start());
@@ -94,13 +96,29 @@ public final class Render {
         }
     }
 
-    private static ModuleExcerpt excerpt(Path folder, String template) {
-        Sources sources = new Sources(folder);
-        Path file = folder.resolve(template).normalize();
-        TemplateUse use = TemplateUse.of(file, TemplateUse.in(sources))
-                .orElseThrow(() -> new FailedException("The render command of " + template
-                        + " cannot run: expected a .tf file with a templatefile or template_file for it, found none"));
-        return new ModuleExcerpt(sources, use, file);
+    static boolean usesTerraform(String command) {
+        return command.contains(MODULE);
+    }
+
+    /** Such a command for another call than the first. */
+    static String withCall(String command, TerraformCode.Call call) {
+        List<String> unknown = call.excerpt().unknown();
+        return CALL + call.name() + "\n"
+                + (unknown.isEmpty() ? "" : Recipe.MORE_PLACEHOLDERS + String.join(", ", unknown) + "\n") + command;
+    }
+
+    private static ModuleExcerpt excerpt(String command, Path folder, String template) {
+        String lead = "The render command of " + template + " cannot run: ";
+        TerraformCode.Call call = new TerraformCode(new Sources(folder))
+                .calls(folder.resolve(template).normalize()).stream()
+                        .filter(one -> !command.startsWith(CALL) || command.startsWith(CALL + one.name() + "\n"))
+                        .findFirst()
+                        .orElseThrow(() -> new FailedException(
+                                lead + "expected a .tf file with a templatefile or template_file for it, found none"));
+        call.mistake().ifPresent(mistake -> {
+            throw new FailedException(lead + mistake);
+        });
+        return call.excerpt();
     }
 
     /** {@code terraform console} prints a text of several lines as a heredoc. */

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.mistakes.Typos;
 import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.pipeline.internal.host.InputFile;
@@ -29,7 +30,7 @@ final class VariableFiles {
 
     /** The nearest job that declares the file's names, with that file. */
     Optional<JobEntry> jobWith(Path file, String shown) {
-        if (!shown.matches("(?is).*[./](hcl|nomad|(nomad)?vars?)")
+        if (!shown.matches("(?is).*[./](hcl|nomad|json|(nomad|tf)?vars?)")
                 || jobs.stream()
                         .anyMatch(
                                 job -> job.settings().paths(InputKeys.VAR_FILE).contains(file))) {
@@ -41,22 +42,30 @@ final class VariableFiles {
         BiPredicate<String, String> isMeant =
                 (name, variable) -> name.equals(variable) || (old.isEmpty() && Typos.isSlip(name, variable));
         return jobs.stream()
-                .filter(job -> !names.isEmpty() && job.render().isEmpty())
+                .filter(job -> !names.isEmpty() && (job.render().isEmpty() || isPack(job)))
                 .filter(job -> names.stream()
                         .allMatch(name -> variablesOf(job).stream().anyMatch(variable -> isMeant.test(name, variable))))
                 .min(Comparator.comparing((JobEntry job) -> !variablesOf(job).containsAll(names))
+                        .thenComparing(job -> !List.of(
+                                        String.valueOf(file.getFileName()).split("[._-]", -1))
+                                .contains(job.name()))
                         .thenComparingInt(
                                 job -> job.files().get(0).relativize(file).getNameCount())
                         .thenComparing(job -> !shown.contains(JobSearch.withoutEndings(
                                 String.valueOf(job.files().get(0).getFileName())))))
-                .map(job -> with(job.as(job.name() + " with " + shown, job.files()), file, names));
+                .map(job -> isPack(job)
+                        ? job.variant(shown, job.render().map(command -> Recipe.packWith(command, shown)), List.of())
+                        : with(job.variant(shown, Optional.empty(), List.of()), file, names));
+    }
+
+    private static boolean isPack(JobEntry job) {
+        return job.render().filter(Recipe::isOfPack).isPresent();
     }
 
     /** In place of those of its own files that set nothing else, which are for another environment. */
     private static JobEntry with(JobEntry job, Path file, List<String> names) {
         Stream<Path> kept = job.settings().paths(InputKeys.VAR_FILE).stream()
-                .filter(own ->
-                        own.toString().endsWith(".json") || !names.containsAll(namesIn(InputFile.textOrNothing(own))));
+                .filter(own -> !names.containsAll(namesIn(InputFile.textOrNothing(own))));
         return job.with(List.of(Setting.of(InputKeys.VAR_FILE, List.of())))
                 .with(List.of(Setting.of(
                         InputKeys.VAR_FILE,
@@ -65,6 +74,9 @@ final class VariableFiles {
 
     /** Those within a block keep its name, and so are no variables. */
     private static List<String> namesIn(String hcl) {
+        if (hcl.stripLeading().startsWith("{")) {
+            return List.copyOf(TemplateInputs.values(hcl).keySet());
+        }
         return HclOutline.of(hcl).stream()
                 .map(entry -> entry.name().replaceFirst("^\\.", ""))
                 .toList();
@@ -73,6 +85,7 @@ final class VariableFiles {
     /** By both versions of its files, since a change may rename a variable in both places. */
     private List<String> variablesOf(JobEntry job) {
         return declared.computeIfAbsent(job.name(), any -> job.files().stream()
+                .map(own -> isPack(job) ? own.resolveSibling("../variables.hcl").normalize() : own)
                 .flatMap(own -> Stream.of(
                         InputFile.textOrNothing(own),
                         changes.has(own) ? changes.oldText(own).orElse("") : ""))

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,6 +43,13 @@ public final class HclText {
         Map<String, String> entries = new LinkedHashMap<>();
         found.forEach((name, text) -> entries.put(name, text.toString().strip()));
         return entries;
+    }
+
+    /** The entries of an expression that is an object, and is not computed by a loop. */
+    static Optional<Map<String, String>> object(String expression) {
+        return expression.matches("(?s)\\{\\s*+(?!for ).*")
+                ? Optional.of(entries(expression.substring(1, HclOutline.find(expression, 1, "}"))))
+                : Optional.empty();
     }
 
     /** The arguments of a call, from the position after its opening bracket. */

@@ -1,13 +1,14 @@
 package io.nonet.pipeline.internal.terraform;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.render.Gaps;
+import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.pipeline.internal.host.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -31,11 +32,11 @@ public final class ModuleExcerpt {
     private static final Set<String> KNOWN_ON_APPLY = Set.of("data", "module", "each", "count", "self");
     private static final int MOST_STEPS = 200;
 
-    private final Path folder;
+    private final TerraformModule module;
     private final Path template;
-    private final Map<String, String> blocks;
+
     private final Map<String, String> locals;
-    private final Map<String, String> given = new HashMap<>();
+
     private final Map<String, String> declarations = new TreeMap<>();
     private final Set<String> unknown = new TreeSet<>();
     private final String values;
@@ -43,23 +44,29 @@ public final class ModuleExcerpt {
     private int steps;
 
     public ModuleExcerpt(Sources sources, TemplateUse use, Path template) {
-        this.folder = use.module();
+        this(TerraformModule.read(sources, use.module()), use, template);
+    }
+
+    ModuleExcerpt(TerraformModule module, TemplateUse use, Path template) {
+        this.module = module;
         this.template = template;
-        List<Path> code = sources.in(folder, "[^/]*\\.tf");
-        blocks = HclText.entries(code.stream().map(Sources::text).collect(Collectors.joining("\n")));
-        locals = HclText.entries(blocks.getOrDefault("locals", ""));
-        List<Path> tfvars = new ArrayList<>(sources.in(folder, "terraform\\.tfvars"));
-        tfvars.addAll(sources.in(folder, "[^/]*\\.auto\\.tfvars"));
-        if (tfvars.isEmpty()) {
-            sources.in(folder, "[^/]*\\.tfvars").stream().limit(1).forEach(tfvars::add);
-        }
-        tfvars.forEach(file -> given.putAll(HclText.entries(Sources.text(file))));
+        locals = module.entriesOf("locals");
         values = values(use.values());
     }
 
     /** Whether a variable of the template may need a placeholder. */
     public boolean lacks(String name) {
         return hasUnknownNames || unknown.contains(name);
+    }
+
+    /** Whether the names of the variables that the template gets are known. */
+    boolean knowsAllNames() {
+        return !hasUnknownNames;
+    }
+
+    /** The variables of the template whose values are not known. */
+    public List<String> unknown() {
+        return List.copyOf(unknown);
     }
 
     /** All that it has taken from the module, which may hold secrets. */
@@ -69,14 +76,15 @@ public final class ModuleExcerpt {
 
     /** Writes the module, and the file {@code job} with the line that makes its console print the job. */
     public void write(Path target) throws IOException {
-        String module = String.join("", declarations.values()) + "locals {\nnonet_values = " + values + "\n}\n";
+        String code = String.join("", declarations.values()) + "locals {\nnonet_values = " + values + "\n}\n";
         Files.writeString(
                 target.resolve("main.tf"),
-                module.replaceAll("\\bpath\\.(module|root|cwd)\\b", "local.nonet_folder")
+                code.replaceAll("\\bpath\\.(module|root|cwd)\\b", "local.nonet_folder")
                                 .replaceAll(
                                         "\\b((?:template)?file\\w{0,20}\\(\\s*+\")(?![$/~])",
                                         "$1\\${local.nonet_folder}/")
-                        + "locals {\nnonet_folder = " + literal(folder) + "\n}\n"
+                        + "locals {\nnonet_folder = " + literal(module.folder()) + "\nnonet_guesses = "
+                        + escaped(Gaps.of(TemplateLanguage.TERRAFORM, Sources.text(template))) + "\n}\n"
                         + "variable \"placeholders\" {\ntype = any\ndefault = {}\n}\n");
         Files.writeString(
                 target.resolve("job"),
@@ -84,7 +92,11 @@ public final class ModuleExcerpt {
     }
 
     private static String literal(Path path) {
-        return TextNode.valueOf(path.toString()).toString().replace("${", "$${").replace("%{", "%%{");
+        return escaped(TextNode.valueOf(path.toString()));
+    }
+
+    private static String escaped(JsonNode value) {
+        return value.toString().replace("${", "$${").replace("%{", "%%{");
     }
 
     /** The expression of all variables, with placeholders for as few of them as can be. */
@@ -102,8 +114,9 @@ public final class ModuleExcerpt {
                         .map(this::values)
                         .collect(Collectors.joining(", ", "merge(", ")"));
             }
-            if (expression.matches("(?s)\\{\\s*+(?!for ).*")) {
-                return object(HclText.entries(expression.substring(1, HclOutline.find(expression, 1, "}"))));
+            Optional<Map<String, String>> entries = HclText.object(expression);
+            if (entries.isPresent()) {
+                return object(entries.get());
             }
         }
         hasUnknownNames = true;
@@ -117,7 +130,8 @@ public final class ModuleExcerpt {
                 object.append(name + " = " + value + "\n");
             } else {
                 unknown.add(name);
-                object.append(name + " = try(var.placeholders." + name + ", \"placeholder\")\n");
+                object.append(name + " = try(var.placeholders." + name + ", local.nonet_guesses." + name
+                        + ", \"placeholder\")\n");
             }
         });
         return object + "}";
@@ -132,7 +146,7 @@ public final class ModuleExcerpt {
                     REFERENCE.matcher(HclText.code(open.pop())).results().toList()) {
                 String kind = reference.group(1);
                 String name = reference.group(2);
-                if (KNOWN_ON_APPLY.contains(kind) || blocks.containsKey("resource " + kind + " " + name)) {
+                if (KNOWN_ON_APPLY.contains(kind) || module.blocks().containsKey("resource " + kind + " " + name)) {
                     return false;
                 }
                 if (needed.containsKey(reference.group()) || declarations.containsKey(reference.group())) {
@@ -141,7 +155,7 @@ public final class ModuleExcerpt {
                 if (kind.equals("local") && locals.containsKey(name)) {
                     needed.put(reference.group(), "locals {\n" + name + " = " + locals.get(name) + "\n}\n");
                     open.push(locals.get(name));
-                } else if (kind.equals("var") && blocks.containsKey("variable " + name)) {
+                } else if (kind.equals("var") && module.blocks().containsKey("variable " + name)) {
                     Optional<String> variable = variable(name);
                     if (variable.isEmpty()) {
                         return false;
@@ -155,11 +169,10 @@ public final class ModuleExcerpt {
     }
 
     private Optional<String> variable(String name) {
-        Map<String, String> block = HclText.entries(blocks.getOrDefault("variable " + name, ""));
+        Map<String, String> block = module.entriesOf("variable " + name);
         // Up to Terraform 0.11, types were in quotes.
         String type = block.getOrDefault("type", "any").replaceFirst("^\".*", "any");
-        return Optional.ofNullable(given.get(name))
-                .or(() -> Optional.ofNullable(block.get("default")))
+        return module.valueOf(name)
                 .map(value -> "variable \"" + name + "\" {\ntype = " + type + "\ndefault = " + value + "\n}\n");
     }
 }

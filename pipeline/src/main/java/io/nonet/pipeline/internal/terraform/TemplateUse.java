@@ -7,19 +7,22 @@ import io.nonet.pipeline.internal.host.Sources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A call of {@code templatefile}, or a data source {@code template_file}.
  *
  * @param module the folder of its file
+ * @param block the name of the block that has it
  * @param path the expression of the template's path
  * @param values the expression of the template's variables
  */
-public record TemplateUse(Path module, String path, String values) {
+public record TemplateUse(Path module, String block, String path, String values) {
     private static final Pattern CALL = Pattern.compile("(?m)^[ \\t]*+(?:#|//).*|\\b(templatefile) *+\\(");
     private static final int MOST_IN_BLOCK = 50;
     private static final int LONGEST_PATH = 300;
@@ -35,8 +38,8 @@ public record TemplateUse(Path module, String path, String values) {
                     if (template.contains("file(")) {
                         HclText.arguments(template, template.indexOf("file(") + "file(".length()).stream()
                                 .limit(1)
-                                .forEach(path -> uses.add(
-                                        new TemplateUse(module, path, object(source.getOrDefault("vars", "{}")))));
+                                .forEach(path -> uses.add(new TemplateUse(
+                                        module, name, path, object(source.getOrDefault("vars", "{}")))));
                     }
                 }
                 CALL.matcher(body)
@@ -45,7 +48,8 @@ public record TemplateUse(Path module, String path, String values) {
                         .limit(MOST_IN_BLOCK)
                         .map(call -> HclText.arguments(body, call.end()))
                         .filter(arguments -> arguments.size() == 2)
-                        .forEach(arguments -> uses.add(new TemplateUse(module, arguments.get(0), arguments.get(1))));
+                        .forEach(arguments ->
+                                uses.add(new TemplateUse(module, name, arguments.get(0), arguments.get(1))));
             });
         }
         return uses;
@@ -63,6 +67,28 @@ public record TemplateUse(Path module, String path, String values) {
                 .min(Comparator.comparing((TemplateUse use) -> use.fromModule().contains("${"))
                         .thenComparing(use -> -use.module.getNameCount())
                         .thenComparing(use -> -use.ending().length()));
+    }
+
+    /** That one, and then the others that name it. Those of one block get numbers. */
+    static List<TemplateUse> allOf(Path template, List<TemplateUse> uses) {
+        List<TemplateUse> all = new ArrayList<>();
+        Map<List<Object>, Integer> counts = new HashMap<>();
+        Stream.concat(of(template, uses).stream(), uses.stream().filter(use -> use.names(template)))
+                .distinct()
+                .forEach(use -> {
+                    int number = counts.merge(List.of(use.module, use.block), 1, Integer::sum);
+                    all.add(
+                            number == 1
+                                    ? use
+                                    : new TemplateUse(
+                                            use.module, "call " + number + " in " + use.block, use.path, use.values));
+                });
+        return all;
+    }
+
+    /** Whether its path is that of a file, and is not computed. */
+    boolean names(Path file) {
+        return fits(file) && !fromModule().contains("${");
     }
 
     private boolean fits(Path template) {

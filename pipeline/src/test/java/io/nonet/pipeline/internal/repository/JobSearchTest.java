@@ -30,6 +30,8 @@ class JobSearchTest {
             false | a/_helpers.tpl   | job "web" {
             false | sidecar.j2       | ~ task "a" {
             false | nomad.hcl.j2     | client {
+            false | Dockerfile.nomad | FROM debian
+            false | client.hcl       | /*~job "example" {~*/~client {
             false | README.md        | job "web" {~ task "a" {
             false | deploy.sh        | cat <<EOT~job "web" {~ task "a" {
             """)
