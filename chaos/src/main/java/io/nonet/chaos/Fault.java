@@ -28,6 +28,9 @@ public sealed interface Fault permits NetworkFault, NodeFault, ServiceFault, Tas
      *
      * <p>Add new kinds at the end and with the weight 0, because order and weights determine the schedule of a seed. They are drawn only if
      * a user sets their weight.
+     *
+     * <p>A fault's {@code kind()} is its constant in lower case, with hyphens, and {@code JsonTypeName} names it in files. One that needs more
+     * than a topology to be drawn, such as {@link ServiceFault}, is only in {@code types}.
      */
     enum Kind {
         PARTITION(NetworkFault.class, 5, NetworkFault::drawPartition),

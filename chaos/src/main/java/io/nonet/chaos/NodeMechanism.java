@@ -17,7 +17,16 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** The base of all mechanisms that change one node. Runs commands there, waits for conditions, and checks agents. */
+/**
+ * The base of all mechanisms that change one node. Runs commands there, waits for conditions, and checks agents.
+ *
+ * <p>A subclass checks its target, injects and heals the fault, and proves both. {@code heal} must be safe to repeat, since it also runs
+ * after an injection that failed halfway. A fault that changes something on the node needs an {@link AgentFault.Leftover}. One that lets its
+ * agent work overrides its {@code footprint}, so that schedules may overlap it with faults that need this agent.
+ *
+ * <p>Nodes have bash, perl, curl, nft, strace and prlimit, but no dig. Rules for nft need a table of their own, because Nonet replaces the
+ * tables {@code nonet} and {@code nonet_faults}. Control groups can be changed only on Nomad clients.
+ */
 abstract class NodeMechanism extends Mechanism {
     static final Duration COMMAND = Duration.ofSeconds(10);
     /** A frozen Docker engine accepts the request, but never answers it. */
