@@ -201,8 +201,7 @@ public record Repository(
                 ? changed.flatMap(known ->
                                 known.changes().removedButReadBy(jobFile, FileScope.of(jobFile, host.folder())))
                         .map(removed -> shown(jobFile) + " reads " + shown(removed) + ", which was removed.")
-                : Optional.of(
-                        shown(jobFile) + ": no such job file. If it has moved or is gone, change or remove its entry.");
+                : Optional.of(shown(jobFile) + ": no such job file");
     }
 
     private void requireFiles(JobEntry entry) {
