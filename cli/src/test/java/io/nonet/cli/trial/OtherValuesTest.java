@@ -88,7 +88,12 @@ class OtherValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"values/compose.yml, name: a~services: {}", "values/a;b.yml, count: 2", "network/main.tf, locals {}"})
+    @CsvSource({
+        "values/compose.yml, name: a~services: {}",
+        "values/a;b.yml, count: 2",
+        "network/main.tf, locals {}",
+        "set/README, a folder with the name of a program"
+    })
     void leavesOtherFilesAlone(String file, String lines) {
         repository.write(file, lines.replace('~', '\n'));
 

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.repository;
 
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
+import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.InputFile;
@@ -89,13 +90,19 @@ final class ChangedInputs {
     /** Any word of a command or a request may be a file, as in {@code -var-file=values.yaml} and {@code @body.json}. */
     private static Stream<String> wordsOf(JobEntry job) {
         return Stream.concat(
-                        job.render().map(command -> command.replaceAll("(?m)^#.*", "")).stream(),
+                        job.render().map(ChangedInputs::withoutOtherWords).stream(),
                         Stream.of(TrialKeys.CHECK, TrialKeys.REQUEST, TrialKeys.RECORDS, TrialKeys.FROM)
                                 .flatMap(key -> job.settings().texts(key).stream()))
                 .map(text -> text.replaceAll("\\$(PWD|\\{PWD})\"?/", ""))
                 .flatMap(text ->
                         Stream.of("[\\s=@<>|;&()'\"]+", "['\"]").flatMap(between -> Stream.of(text.split(between, -1))))
                 .filter(word -> !word.matches("[./*]*") && !word.startsWith("/"));
+    }
+
+    /** A comment names no file. Nor does a bare word in a command of Nonet's own: {@code terraform} is a program, and not that folder. */
+    private static String withoutOtherWords(String command) {
+        String code = command.replaceAll("(?m)^#.*\\n?", "");
+        return Recipe.isOne(code) ? code.replaceAll("(?<![\\w./*?${-])[a-z][\\w-]*+(?![./*?])", "") : code;
     }
 
     /** By {@code file()} and its like. A folder that it may read does not stand for the other jobs in it. */
