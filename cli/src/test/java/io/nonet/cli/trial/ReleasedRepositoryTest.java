@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the fourth release has read from a repository, and written about it. */
+/** What the fourth and fifth releases have read from a repository, and written about it. */
 class ReleasedRepositoryTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released/fourth");
 
@@ -44,6 +44,16 @@ class ReleasedRepositoryTest {
                 .as(repository.terminal::said)
                 .isEqualTo(ExitCode.OK);
         assertThat(repository.chosenNames()).containsExactly("web", "other");
+    }
+
+    @Test
+    void recipesAndExclusionsAreStillRead() throws IOException {
+        repository.jobs("new.nomad");
+        repository.write("nonet.yaml", Files.readString(SAMPLES.resolveSibling("fifth/new-keys.yaml")));
+        assertThat(repository.run("try", "--shard", "9/9"))
+                .as(repository.terminal::said)
+                .isEqualTo(ExitCode.OK);
+        assertThat(repository.chosenNames()).containsExactly("web", "new");
     }
 
     @Test

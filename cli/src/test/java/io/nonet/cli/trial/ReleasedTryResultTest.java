@@ -12,17 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleasedTryResultTest {
-    /** The run and the output of one {@code nonet try --stand-ins --json}; the run without most of its requests. */
-    private static final Path SAMPLES = Path.of("src/test/resources/released/third/try");
-
-    @Test
-    void jsonKeepsTheFindingsOfTheThirdRelease() throws IOException {
+    /** Each release has the run and the output of one {@code nonet try --json}; the run without most of its lines. */
+    @ParameterizedTest
+    @CsvSource({"third, true", "fifth, false"})
+    void jsonKeepsItsFindingsAndClaims(String release, boolean standIns) throws IOException {
+        Path samples = Path.of("src/test/resources/released", release, "try");
         List<JobTried> tried = new ArrayList<>();
         List<RunFinished> ends = new ArrayList<>();
-        RunFileReader.read(SAMPLES.resolve("run.json"), seen -> {
+        RunFileReader.read(samples.resolve("run.json"), seen -> {
             if (seen.observation() instanceof JobTried one) {
                 tried.add(one);
             } else if (seen.observation() instanceof RunFinished end) {
@@ -34,10 +35,10 @@ class ReleasedTryResultTest {
                 ends.get(0).reason(),
                 tried,
                 List.of(),
-                new Substitutes(true, List.of(), List.of()));
+                new Substitutes(standIns, List.of(), List.of()));
 
         String now = TrialJson.of("web.nomad", TestingResults.outcome(result)).toString();
 
-        ReleasedJson.requireKept(Files.readString(SAMPLES.resolve("result.json")), now);
+        ReleasedJson.requireKept(Files.readString(samples.resolve("result.json")), now);
     }
 }

@@ -122,6 +122,7 @@ class ImageStoreTest {
                 .hasMessageContainingAll("NONET_IMAGE_STORE_LIMIT", text);
     }
 
+    /** Writes the files as the fifth release does. Its stores outlive an upgrade, so this layout must stay readable. */
     private void add(String image, String layers, String... users) throws IOException {
         write("filled", "");
         write("images/" + image + "/image.tar", "tar");
