@@ -302,7 +302,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
                             droplet.node(),
                             droplet.privateAddress(),
                             new SshLink(access, new SshAddress(droplet.publicAddress(), SshAddress.STANDARD_PORT)),
-                            on -> account().power(droplet, on)))
+                            state.recording(droplet.node(), on -> account().power(droplet, on))))
                     .toList();
             connections.put(name, new Connections(cluster.run(), access, machines));
             return machines;

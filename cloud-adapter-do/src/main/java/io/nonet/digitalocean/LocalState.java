@@ -16,14 +16,17 @@ import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.digitalocean.DigitalOcean.NodeDroplet;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
+import io.nonet.digitalocean.ssh.SshMachine.Power;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import io.nonet.topology.Addresses;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -49,6 +52,7 @@ record LocalState(Path path) {
     private static final String CLUSTER = "droplets.json";
     private static final String KEY = "ssh-key";
     private static final String HOST_KEYS = "known_hosts";
+    private static final String OFF = ".off";
     private static final String PART = ".part";
 
     static LocalState of(Path workingDirectory, String cluster) {
@@ -88,6 +92,30 @@ record LocalState(Path path) {
     Path tunnelFolder() {
         // The name that earlier releases use.
         return path.resolve("ways");
+    }
+
+    /** A node's power switch that keeps a file while it is off, so that no process waits for the machine to answer. */
+    Power recording(NodeSpec node, Power power) {
+        Path off = path.resolve(node.name() + OFF);
+        return new Power() {
+            @Override
+            public void turn(boolean on) {
+                power.turn(on);
+                try {
+                    Files.deleteIfExists(off);
+                    if (!on) {
+                        OwnerOnly.write(off, new byte[0]);
+                    }
+                } catch (IOException e) {
+                    throw EnvironmentUnusableException.unwritable("write in " + path, e);
+                }
+            }
+
+            @Override
+            public boolean isOff() {
+                return Files.exists(off);
+            }
+        };
     }
 
     String name() {
@@ -187,21 +215,22 @@ record LocalState(Path path) {
             for (String file : List.of(KEY, HOST_KEYS, CLUSTER + PART, CLUSTER)) {
                 Files.deleteIfExists(path.resolve(file));
             }
-            deleteTunnelFolder();
+            deleteIn(path, "*" + OFF);
+            deleteIn(tunnelFolder(), "*");
+            Files.deleteIfExists(tunnelFolder());
         } catch (IOException e) {
             throw EnvironmentUnusableException.unremovable(path, e);
         }
         new ClusterDirectory(path).deleteIfEmpty();
     }
 
-    private void deleteTunnelFolder() throws IOException {
-        if (Files.exists(tunnelFolder())) {
-            try (Stream<Path> files = Files.list(tunnelFolder())) {
-                for (Path file : files.toList()) {
+    private static void deleteIn(Path folder, String pattern) throws IOException {
+        if (Files.exists(folder)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, pattern)) {
+                for (Path file : files) {
                     Files.deleteIfExists(file);
                 }
             }
-            Files.delete(tunnelFolder());
         }
     }
 

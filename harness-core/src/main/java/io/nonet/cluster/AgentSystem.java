@@ -7,18 +7,22 @@ import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * All Consul agents of a cluster, or all its Nomad agents. Both find each other by gossip, and their servers elect a leader by Raft.
@@ -81,9 +85,12 @@ public class AgentSystem {
         return control.url(cluster.machine(node));
     }
 
-    /** Whether the agent on a node answers; within 2 s, or longer on a slow host. */
+    /**
+     * Whether the agent on a node answers. One that refuses the connection does not. One that is silent gets 30 s, or only 2 s if a fault
+     * explains that; both are longer on a slow host.
+     */
     public boolean answers(NodeSpec node) {
-        if (answersAtKnownAddress(node)) {
+        if (answers(node, () -> Silence.isExplained(cluster, node, service()))) {
             return true;
         }
         // If another process has restarted the machine, this finds its new ports for the next call.
@@ -91,11 +98,20 @@ public class AgentSystem {
         return false;
     }
 
-    /** Like {@link #answers}, but does not look for new ports: for a machine that no other process has restarted. */
+    /** Asks once, and does not look for new ports: for a wait on a machine that has just been started. */
     boolean answersAtKnownAddress(NodeSpec node) {
+        return answers(node, () -> true);
+    }
+
+    private boolean answers(NodeSpec node, BooleanSupplier isSilenceExplained) {
         try {
-            ping(node, shortLimit(node));
-            return true;
+            return Patience.call(
+                    shortLimit(node),
+                    limit -> {
+                        ping(node, limit);
+                        return true;
+                    },
+                    isSilenceExplained);
         } catch (ClientException | MachineException e) {
             // With an ApiException the agent runs, but refuses the call: it has no leader yet, or wants a token.
             return e instanceof ApiException || (e instanceof ClientException call && call.isIncompleteAnswer());
@@ -113,7 +129,7 @@ public class AgentSystem {
 
     /** The leader, as all of these nodes report it; see {@link #leader()}. */
     public NodeSpec leader(List<NodeSpec> asked) {
-        return leader(asked, asked.size(), node -> CALL_LIMIT);
+        return leader(asked, asked.size(), CALL_LIMIT);
     }
 
     /**
@@ -122,21 +138,21 @@ public class AgentSystem {
      * @throws NoAgreedLeaderException if no majority names the same one
      */
     public NodeSpec majorityLeader() {
-        return leader(servers(), servers().size() / 2 + 1, this::shortLimit);
+        return leader(servers(), servers().size() / 2 + 1, shortLimit());
     }
 
     /** A server that says that it leads, however few of the others are left. */
     Optional<NodeSpec> selfDeclaredLeader() {
-        Map<NodeSpec, String> answers = Parallel.byItem(servers(), node -> leaderSeenBy(node, this::shortLimit));
-        return servers().stream()
-                .filter(server -> server.name().equals(answers.get(server)))
-                .findFirst();
+        return findLeader(servers(), shortLimit(), (server, answers) -> server.name()
+                        .equals(answers.get(server)))
+                .leader();
     }
 
     /** Whether any server names a leader. */
     boolean isLeaderKnown() {
-        List<String> names = servers().stream().map(NodeSpec::name).toList();
-        return !Collections.disjoint(Parallel.map(servers(), node -> leaderSeenBy(node, this::shortLimit)), names);
+        return findLeader(servers(), shortLimit(), (server, answers) -> answers.containsValue(server.name()))
+                .leader()
+                .isPresent();
     }
 
     /** Those of these nodes that run the agent, in the order of a rolling restart: the followers, the leader, and then the others. */
@@ -178,7 +194,7 @@ public class AgentSystem {
             NodeSpec leader = majorityLeader();
             return servers().stream()
                     .filter(server -> !server.equals(leader))
-                    .filter(server -> leaderSeenBy(server, this::shortLimit).equals(leader.name()))
+                    .filter(server -> leaderSeenBy(server, shortLimit()).words().equals(leader.name()))
                     .findFirst()
                     .or(() -> Optional.of(leader));
         } catch (NoAgreedLeaderException e) {
@@ -186,23 +202,63 @@ public class AgentSystem {
         }
     }
 
-    private NodeSpec leader(List<NodeSpec> asked, int needed, Function<NodeSpec, Duration> limit) {
-        Map<NodeSpec, String> answers = Parallel.byItem(asked, node -> leaderSeenBy(node, limit));
-        return servers().stream()
-                .filter(server -> Collections.frequency(answers.values(), server.name()) >= needed)
-                .findFirst()
-                .orElseThrow(() ->
-                        new NoAgreedLeaderException(agent.title(), needed == asked.size() ? "all" : "most", answers));
+    private NodeSpec leader(List<NodeSpec> asked, int needed, Duration limit) {
+        Poll poll = findLeader(
+                asked, limit, (server, answers) -> Collections.frequency(answers.values(), server.name()) >= needed);
+        return poll.leader()
+                .orElseThrow(() -> new NoAgreedLeaderException(
+                        agent.title(), needed == asked.size() ? "all" : "most", poll.answers()));
     }
 
-    /** The leader's name according to a node; if there is none, the reason. */
-    private String leaderSeenBy(NodeSpec node, Function<NodeSpec, Duration> limit) {
+    /** @param silent the nodes that did not answer in time */
+    private record Poll(Optional<NodeSpec> leader, Map<NodeSpec, String> answers, List<NodeSpec> silent) {}
+
+    /**
+     * Asks nodes for the leader. Those that are only slow get more time, unless the others' answers are enough.
+     *
+     * @param leads whether a server is the leader by these answers
+     */
+    private Poll findLeader(List<NodeSpec> asked, Duration first, BiPredicate<NodeSpec, Map<NodeSpec, String>> leads) {
+        return Patience.until(
+                first,
+                limit -> {
+                    Map<NodeSpec, String> answers = new LinkedHashMap<>();
+                    List<NodeSpec> silent = new ArrayList<>();
+                    Parallel.byItem(asked, node -> leaderSeenBy(node, limit)).forEach((node, seen) -> {
+                        answers.put(node, seen.words());
+                        if (seen.isTimeout()) {
+                            silent.add(node);
+                        }
+                    });
+                    return new Poll(
+                            servers().stream()
+                                    .filter(server -> leads.test(server, answers))
+                                    .findFirst(),
+                            answers,
+                            silent);
+                },
+                poll -> poll.leader().isEmpty() && !poll.silent().stream().allMatch(this::cannotNameTheLeader));
+    }
+
+    /** An agent in client mode passes the question on to any one server. */
+    private boolean cannotNameTheLeader(NodeSpec node) {
+        return Silence.isExplained(cluster, node, service())
+                || (!node.is(agent.servers())
+                        && servers().stream()
+                                .anyMatch(server -> Silence.isExplained(cluster, node.name(), server, service())));
+    }
+
+    /** @param words the leader's name according to a node; if there is none, the reason */
+    private record SeenLeader(String words, boolean isTimeout) {}
+
+    private SeenLeader leaderSeenBy(NodeSpec node, Duration limit) {
         try {
-            return leader(node, limit.apply(node))
+            String name = leader(node, limit)
                     .map(address -> serverAt(address).map(NodeSpec::name).orElse(address))
                     .orElse("none");
+            return new SeenLeader(name, false);
         } catch (ClientException | MachineException e) {
-            return "no answer (" + e.getMessage() + ")";
+            return new SeenLeader("no answer (" + e.getMessage() + ")", Patience.isTimeout(e));
         }
     }
 
@@ -221,6 +277,14 @@ public class AgentSystem {
                 .map(Machine::hostSpeed)
                 .orElse(HostSpeed.USUAL)
                 .stretch(SHORT_LIMIT);
+    }
+
+    /** The same for any server: the machines of a cluster are of one kind. */
+    private Duration shortLimit() {
+        return servers().stream()
+                .map(this::shortLimit)
+                .max(Comparator.naturalOrder())
+                .orElse(SHORT_LIMIT);
     }
 
     /** All members that the agent on a node knows, including failed ones, by the names of their nodes. */

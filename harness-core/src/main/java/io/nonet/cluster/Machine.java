@@ -91,6 +91,14 @@ public interface Machine {
     /** Whether the machine is up, whatever its services do. Also updates its addresses, in case another process has restarted it. */
     boolean isUp();
 
+    /**
+     * What went unanswered, if {@link #isUp} has just said no only because the machine stayed silent: it may still run. Empty if it is up,
+     * or known to be down.
+     */
+    default Optional<String> silence() {
+        return Optional.empty();
+    }
+
     /** Cuts the machine's power, and returns once it is down. Does nothing if it is down. It keeps its files, address and name. */
     void powerOff();
 

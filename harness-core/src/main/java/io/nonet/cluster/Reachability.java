@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.cluster.internal.Patience;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds out which agents a node can reach now. It connects as its own agents do, so network faults affect it. */
 final class Reachability {
@@ -28,15 +30,25 @@ final class Reachability {
                 port == Port.CONSUL_SERF || port == Port.NOMAD_SERF ? List.of(" data ", " closed ") : List.of(" data ");
         try {
             Machine machine = cluster.machine(node);
-            Duration limit = machine.hostSpeed().stretch(ANSWER);
-            List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", "" + limit.toMillis()));
-            command.addAll(probes.keySet());
-            String printed = machine.exec(limit.plusSeconds(10), command).stdout();
+            // The name of a port begins with that of its service, such as CONSUL_RPC.
+            Service service = Service.valueOf(port.name().replaceFirst("_.*", ""));
+            String printed = Patience.until(
+                    machine.hostSpeed().stretch(ANSWER),
+                    limit -> probe(machine, probes.keySet(), limit),
+                    seen -> probes.entrySet().stream()
+                            .anyMatch(probe -> seen.contains(probe.getKey() + " silent ")
+                                    && !Silence.isExplained(cluster, node.name(), probe.getValue(), service)));
             probes.keySet().removeIf(probe -> answers.stream().noneMatch(answer -> printed.contains(probe + answer)));
             return List.copyOf(probes.values());
         } catch (MachineException e) {
             return List.of();
         }
+    }
+
+    private static String probe(Machine machine, Set<String> probes, Duration limit) {
+        List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/probe", "" + limit.toMillis()));
+        command.addAll(probes);
+        return machine.exec(limit.plusSeconds(10), command).stdout();
     }
 
     /** Whether a system has a leader, and a node reaches it. Asks the node only while faults are active. */

@@ -7,6 +7,7 @@ import io.nonet.client.Json;
 import io.nonet.client.MutualTls;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.cluster.internal.VaultReset;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.topology.NodeSpec;
@@ -63,17 +64,26 @@ public final class Vault {
 
     /** Empty if it does not answer. */
     public Optional<State> state() {
-        // The first call may take a connection to an earlier process.
-        return ask().or(this::ask);
-    }
-
-    private Optional<State> ask() {
         try {
-            return Optional.of(anonymous
-                    .withCallTimeout(machine().hostSpeed().stretch(TO_ANSWER))
-                    .state());
+            return Optional.of(Patience.call(
+                    machine().hostSpeed().stretch(TO_ANSWER),
+                    this::state,
+                    () -> Silence.isExplained(cluster, node, Service.VAULT)));
         } catch (ClientException | MachineException e) {
             return Optional.empty();
+        }
+    }
+
+    private State state(Duration limit) {
+        VaultClient client = anonymous.withCallTimeout(limit);
+        try {
+            return client.state();
+        } catch (ClientException e) {
+            if (Patience.isTimeout(e)) {
+                throw e;
+            }
+            // The first call may take a connection to an earlier process.
+            return client.state();
         }
     }
 

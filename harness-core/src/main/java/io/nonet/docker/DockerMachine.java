@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -105,7 +106,8 @@ record DockerMachine(
                 if (!ended) {
                     throw new MachineException(
                             node.name(),
-                            quoted + " did not end within " + hostSpeed().words(limit));
+                            quoted + " did not end within " + hostSpeed().words(limit),
+                            new TimeoutException());
                 }
                 HOST_SPEED.accumulateAndGet(
                         HostSpeed.ofCommand(Duration.ofNanos(System.nanoTime() - start)), HostSpeed::faster);

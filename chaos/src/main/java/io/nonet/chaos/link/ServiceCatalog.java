@@ -2,12 +2,12 @@ package io.nonet.chaos.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import java.net.URLEncoder;
@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 public record ServiceCatalog(Cluster cluster) {
     private static final String SIDECAR = "-sidecar-proxy";
     private static final Duration TO_ANSWER = Duration.ofSeconds(3);
-    private static final Duration TO_ANSWER_SLOWLY = Duration.ofSeconds(20);
 
     /** The names of those that have an instance, in order. */
     public List<String> names() {
@@ -101,37 +100,20 @@ public record ServiceCatalog(Cluster cluster) {
 
     private <T> T consul(Function<ConsulClient, T> call) {
         return first(
-                cluster.topology().consulServers(),
-                (server, limit) -> call.apply(cluster.consul(server)
-                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(limit))
-                        .with(Consistency.STALE)));
+                cluster.consulSystem(),
+                (server, limit) ->
+                        call.apply(cluster.consul(server).withCallTimeout(limit).with(Consistency.STALE)));
     }
 
     private <T> T nomad(Function<NomadClient, T> call) {
         return first(
-                cluster.topology().nomadServers(),
-                (server, limit) -> call.apply(cluster.nomad(server)
-                        .withCallTimeout(cluster.machine(server).hostSpeed().stretch(limit))
-                        .stale()));
+                cluster.nomadSystem(),
+                (server, limit) ->
+                        call.apply(cluster.nomad(server).withCallTimeout(limit).stale()));
     }
 
-    /** The answer of the first server that gives one. A short limit passes over those with faults; a slow host needs the long one. */
-    static <T> T first(List<NodeSpec> servers, BiFunction<NodeSpec, Duration, T> call) {
-        try {
-            return first(servers, call, TO_ANSWER);
-        } catch (ClientException e) {
-            return first(servers, call, TO_ANSWER_SLOWLY);
-        }
-    }
-
-    private static <T> T first(List<NodeSpec> servers, BiFunction<NodeSpec, Duration, T> call, Duration limit) {
-        try {
-            return call.apply(servers.get(0), limit);
-        } catch (ClientException e) {
-            if (servers.size() == 1) {
-                throw e;
-            }
-            return first(servers.subList(1, servers.size()), call, limit);
-        }
+    private <T> T first(AgentSystem system, BiFunction<NodeSpec, Duration, T> call) {
+        Duration limit = cluster.machines().get(0).hostSpeed().stretch(TO_ANSWER);
+        return Patience.firstOf(system.servers(), limit, call, server -> !system.answers(server));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -44,15 +45,9 @@ record Toxiproxy(Machine machine) {
     private static final TypeReference<Map<String, Proxy>> PROXIES = new TypeReference<>() {};
     private static final int NOT_FOUND = 404;
 
-    /** The current proxies, by name. Asks twice if necessary. */
+    /** The current proxies, by name. */
     Map<String, Proxy> proxies() {
-        String answer;
-        try {
-            answer = call("GET", "/proxies", null);
-        } catch (LinkException late) {
-            // The first call to a droplet also opens an SSH session, which can take longer than an answer.
-            answer = call("GET", "/proxies", null);
-        }
+        String answer = Patience.call(limit(), limit -> call("GET", "/proxies", null, limit), () -> !machine.isUp());
         try {
             return MAPPER.readValue(answer, PROXIES);
         } catch (JsonProcessingException e) {
@@ -129,13 +124,20 @@ record Toxiproxy(Machine machine) {
     }
 
     private String call(String method, String path, @Nullable Object body) {
+        return call(method, path, body, limit());
+    }
+
+    private Duration limit() {
+        return machine.hostSpeed().stretch(ANSWER);
+    }
+
+    private String call(String method, String path, @Nullable Object body, Duration limit) {
         try {
             RequestBody content = body == null ? null : RequestBody.create(MAPPER.writeValueAsBytes(body), JSON);
             Request request = new Request.Builder()
                     .url(machine.toxiproxy().resolve(path).toString())
                     .method(method, content)
                     .build();
-            Duration limit = machine.hostSpeed().stretch(ANSWER);
             OkHttpClient http =
                     HTTP.newBuilder().connectTimeout(limit).readTimeout(limit).build();
             try (Response response = http.newCall(request).execute()) {

@@ -2,7 +2,6 @@ package io.nonet.chaos.link;
 
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -37,25 +36,25 @@ class ToxiproxyTest {
     }
 
     @Test
-    void asksOnceMoreIfTheFirstCallFails() throws IOException {
+    void asksAgainIfTheFirstCallGetsNoAnswer() throws IOException {
         assertThat(isConverged(1, proxy(true), proxy(true))).isTrue();
-        assertThatThrownBy(() -> isConverged(2, proxy(true), proxy(true)))
-                .isInstanceOf(LinkException.class)
-                .hasMessageContaining("GET /proxies: 500");
     }
 
     private static boolean isConverged(Proxy desired, Proxy... found) throws IOException {
         return isConverged(0, desired, found);
     }
 
-    /** Whether a Toxiproxy with these proxies is as desired, if its first calls fail. */
-    private static boolean isConverged(int failures, Proxy desired, Proxy... found) throws IOException {
+    /** Whether a Toxiproxy with these proxies is as desired, if its first calls get no answer. */
+    private static boolean isConverged(int missed, Proxy desired, Proxy... found) throws IOException {
         AtomicInteger calls = new AtomicInteger();
         byte[] proxies =
                 new JsonMapper().writeValueAsBytes(Arrays.stream(found).collect(toMap(Proxy::name, proxy -> proxy)));
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/proxies", exchange -> {
-            exchange.sendResponseHeaders(calls.incrementAndGet() <= failures ? 500 : 200, proxies.length);
+            if (calls.incrementAndGet() <= missed) {
+                return;
+            }
+            exchange.sendResponseHeaders(200, proxies.length);
             exchange.getResponseBody().write(proxies);
             exchange.close();
         });

@@ -33,7 +33,7 @@ public final class PowerCommands {
         @Override
         public Integer call() {
             List<Machine> up = context.open(name()).machines().stream()
-                    .filter(Machine::isUp)
+                    .filter(machine -> machine.isUp() || machine.silence().isPresent())
                     .toList();
             if (!up.isEmpty()) {
                 terminal.say("nonet: stopping " + HumanText.count(up.size(), "machine") + " ...");

@@ -23,6 +23,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.cluster.UnfinishedOperation;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
@@ -66,9 +67,19 @@ public record ClusterStatus(
      * @param address the address that the other nodes use
      * @param consul empty if the machine is down, or runs no Consul
      * @param nomad likewise
+     * @param silence present if the machine does not answer, and is not known to be down
      */
     public record NodeStatus(
-            NodeSpec spec, String address, boolean up, Optional<AgentStatus> consul, Optional<AgentStatus> nomad) {}
+            NodeSpec spec,
+            String address,
+            boolean up,
+            Optional<AgentStatus> consul,
+            Optional<AgentStatus> nomad,
+            Optional<String> silence) {
+        private boolean isDown() {
+            return !up && silence.isEmpty();
+        }
+    }
 
     /**
      * The status of an agent.
@@ -91,10 +102,14 @@ public record ClusterStatus(
         }
         List<NodeSpec> all = cluster.topology().nodes();
         List<NodeSpec> up = nodesUp(cluster);
-        if (up.isEmpty() && cluster.machines().size() == all.size()) {
+        if (up.isEmpty()
+                && cluster.machines().size() == all.size()
+                && all.stream().allMatch(node -> silence(cluster, node).isEmpty())) {
             problems.add("All its machines are down. Start them with ./nonet start" + nameOption(name) + ".");
         } else {
-            all.stream().filter(node -> !up.contains(node)).forEach(node -> problems.add(down(node)));
+            all.stream()
+                    .filter(node -> !up.contains(node))
+                    .forEach(node -> problems.add(notUp(node, silence(cluster, node))));
         }
         boolean hasCertificate = found.lease()
                 .filter(lease -> lease.hasExpired(context.clock().instant()))
@@ -109,7 +124,7 @@ public record ClusterStatus(
             hasCertificate = false;
             problems.add(String.valueOf(e.getMessage()));
         }
-        List<NodeStatus> nodes = confirmedNodes(cluster, up, hasCertificate);
+        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
         // If an agent is silent, the readiness check only finds that not all agents name a leader, which reads as if
         // there were none.
         if (problems.isEmpty() && nodes.stream().noneMatch(ClusterStatus::hasSilentAgent)) {
@@ -182,7 +197,7 @@ public record ClusterStatus(
         List<NodeStatus> servers =
                 nodes.stream().filter(node -> node.spec().is(agent.servers())).toList();
         List<String> off = servers.stream()
-                .filter(node -> !node.up()
+                .filter(node -> node.isDown()
                         || (isSilent(agent == Agent.CONSUL ? node.consul() : node.nomad()) && !runs.test(node.spec())))
                 .map(node -> node.spec().name())
                 .toList();
@@ -196,19 +211,19 @@ public record ClusterStatus(
                 + ". Bring back " + String.join(", ", off) + " with ./nonet heal" + nameOption(name) + ".");
     }
 
-    /** Whether the agent on a node has a process that is not frozen. */
+    /** Whether the agent on a node has a process that is not frozen, or may have one. */
     private static boolean runs(Cluster cluster, AgentSystem system, NodeSpec node) {
         try {
             ServiceControl services = cluster.machine(node).services();
             return services.isRunning(system.service()) && !services.isPaused(system.service());
         } catch (MachineException e) {
-            return false;
+            return Patience.isTimeout(e);
         }
     }
 
     /** The status of a cluster that has just become ready, so all its machines are up. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
-        List<NodeStatus> nodes = confirmedNodes(cluster, cluster.topology().nodes(), true);
+        List<NodeStatus> nodes = nodes(cluster, cluster.topology().nodes(), true);
         return new ClusterStatus(
                 cluster.topology(),
                 List.of(),
@@ -220,15 +235,6 @@ public record ClusterStatus(
     /** The status of all nodes of a cluster. */
     public static List<NodeStatus> nodes(Cluster cluster) {
         return nodes(cluster, nodesUp(cluster), true);
-    }
-
-    /**
-     * Looks again before it calls an agent silent. The first calls of a process load TLS and shake hands with all agents at once, which
-     * can use up their time limit on a busy computer.
-     */
-    private static List<NodeStatus> confirmedNodes(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
-        List<NodeStatus> first = nodes(cluster, up, hasCertificate);
-        return first.stream().anyMatch(ClusterStatus::hasSilentAgent) ? nodes(cluster, up, hasCertificate) : first;
     }
 
     /** @param up the nodes whose machines are up */
@@ -245,7 +251,8 @@ public record ClusterStatus(
                         Optional.ofNullable(
                                 agents.getOrDefault(Agent.CONSUL, Map.of()).get(node)),
                         Optional.ofNullable(
-                                agents.getOrDefault(Agent.NOMAD, Map.of()).get(node))))
+                                agents.getOrDefault(Agent.NOMAD, Map.of()).get(node)),
+                        silence(cluster, node)))
                 .toList();
     }
 
@@ -317,7 +324,7 @@ public record ClusterStatus(
         List<String> problems = new ArrayList<>();
         for (NodeStatus node : nodes) {
             if (!node.up()) {
-                problems.add(down(node.spec()));
+                problems.add(notUp(node.spec(), node.silence()));
             }
             node.consul().ifPresent(agent -> problem(node, "Consul", agent, problems));
             node.nomad().ifPresent(agent -> problem(node, "Nomad", agent, problems));
@@ -325,8 +332,14 @@ public record ClusterStatus(
         return problems;
     }
 
-    private static String down(NodeSpec node) {
-        return "The machine of " + node.name() + " is down or gone.";
+    private static String notUp(NodeSpec node, Optional<String> silence) {
+        return "The machine of " + node.name()
+                + silence.map(what -> " does not answer, but may still run: " + what + ".")
+                        .orElse(" is down or gone.");
+    }
+
+    private static Optional<String> silence(Cluster cluster, NodeSpec node) {
+        return cluster.findMachine(node).flatMap(Machine::silence);
     }
 
     private static void problem(NodeStatus node, String system, AgentStatus agent, List<String> problems) {
@@ -354,8 +367,11 @@ public record ClusterStatus(
                 ? new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "NOMAD")
                 : new Table("NODE", "ROLE", "ADDRESS", "MACHINE", "CONSUL", "PORT", "NOMAD", "PORT");
         for (NodeStatus node : nodes) {
-            List<String> cells = new ArrayList<>(
-                    List.of(node.spec().name(), node.spec().rolesLabel(), node.address(), node.up() ? "up" : "down"));
+            List<String> cells = new ArrayList<>(List.of(
+                    node.spec().name(),
+                    node.spec().rolesLabel(),
+                    node.address(),
+                    node.up() ? "up" : node.isDown() ? "down" : SILENT));
             for (Optional<AgentStatus> agent : List.of(node.consul(), node.nomad())) {
                 cells.add(agent.map(found -> found.status() + (found.leader() ? ", leader" : ""))
                         .orElse("-"));

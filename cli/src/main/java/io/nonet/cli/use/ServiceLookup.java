@@ -5,10 +5,13 @@ import io.nonet.client.consul.Consistency;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.jobs.internal.discovery.NomadService;
 import io.nonet.jobs.internal.model.JobModel;
@@ -26,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -90,11 +93,11 @@ final class ServiceLookup {
     Optional<List<Service>> listedIn(Agent agent) {
         return ask(
                 agent,
-                server -> agent == Agent.CONSUL
-                        ? consul(server).with(Consistency.STALE).catalog().services().keySet().stream()
+                (server, limit) -> agent == Agent.CONSUL
+                        ? consul(server, limit).with(Consistency.STALE).catalog().services().keySet().stream()
                                 .map(name -> new Service(name, Optional.empty()))
                                 .toList()
-                        : nomad(server, ALL_NAMESPACES).stale().services().names().entrySet().stream()
+                        : nomad(server, limit, ALL_NAMESPACES).stale().services().names().entrySet().stream()
                                 .flatMap(names -> names.getValue().stream()
                                         .map(name -> new Service(name, Optional.of(names.getKey()))))
                                 .toList());
@@ -102,9 +105,9 @@ final class ServiceLookup {
 
     /** Those of the jobs that are not stopped, which may have no instance yet. */
     List<Service> declared() {
-        return ask(Agent.NOMAD, server -> nomad(server, ALL_NAMESPACES).stale().jobs().list().stream()
+        return ask(Agent.NOMAD, (server, limit) -> nomad(server, limit, ALL_NAMESPACES).stale().jobs().list().stream()
                         .filter(job -> !job.stop() && job.parentId().isEmpty())
-                        .flatMap(job -> nomad(server, job.namespace()).stale().jobs().spec(job.id()).stream())
+                        .flatMap(job -> nomad(server, limit, job.namespace()).stale().jobs().spec(job.id()).stream())
                         .flatMap(spec -> JobModel.of(spec).allServices().stream()
                                 .filter(block -> !block.hasVariableInName())
                                 .map(block -> new Service(
@@ -120,11 +123,13 @@ final class ServiceLookup {
      * @param mayBeStale whether a server without a leader may answer
      */
     Optional<Instances> instances(Service service, boolean mayBeStale) {
-        return ask(service.provider(), server -> {
+        return ask(service.provider(), !mayBeStale, (server, limit) -> {
                     if (service.namespace().isEmpty()) {
-                        return inConsul(mayBeStale ? consul(server).with(Consistency.STALE) : consul(server), service);
+                        return inConsul(
+                                mayBeStale ? consul(server, limit).with(Consistency.STALE) : consul(server, limit),
+                                service);
                     }
-                    NomadClient nomad = nomad(server, service.namespace().get());
+                    NomadClient nomad = nomad(server, limit, service.namespace().get());
                     return inNomad(mayBeStale ? nomad.stale() : nomad, service);
                 })
                 .map(this::sorted);
@@ -173,7 +178,7 @@ final class ServiceLookup {
             return Optional.empty();
         }
         if (!publishedPorts.containsKey(instance.allocation())) {
-            ask(Agent.NOMAD, server -> nomad(server, ALL_NAMESPACES)
+            ask(Agent.NOMAD, true, (server, limit) -> nomad(server, limit, ALL_NAMESPACES)
                             .allocations()
                             .publishedPorts(instance.allocation()))
                     .ifPresent(ports -> publishedPorts.put(instance.allocation(), ports));
@@ -187,28 +192,39 @@ final class ServiceLookup {
                         .findFirst());
     }
 
-    private <T> Optional<T> ask(Agent agent, Function<NodeSpec, T> question) {
-        List<NodeSpec> all = cluster.now().topology().nodes(agent.servers());
+    private <T> Optional<T> ask(Agent agent, BiFunction<NodeSpec, Duration, T> question) {
+        return ask(agent, false, question);
+    }
+
+    /** @param needsLeader whether a server keeps the question waiting while it has no leader, so that more time would not help */
+    private <T> Optional<T> ask(Agent agent, boolean needsLeader, BiFunction<NodeSpec, Duration, T> question) {
+        Cluster now = cluster.now();
+        AgentSystem system = agent == Agent.CONSUL ? now.consulSystem() : now.nomadSystem();
         Set<NodeSpec> servers = new LinkedHashSet<>();
-        Optional.ofNullable(answering.get(agent)).filter(all::contains).ifPresent(servers::add);
-        servers.addAll(all);
-        for (NodeSpec server : servers) {
-            try {
-                T answer = question.apply(server);
-                answering.put(agent, server);
-                return Optional.of(answer);
-            } catch (ClientException | MachineException | EnvironmentUnusableException e) {
-                answering.remove(agent);
-            }
+        Optional.ofNullable(answering.remove(agent))
+                .filter(system.servers()::contains)
+                .ifPresent(servers::add);
+        servers.addAll(system.servers());
+        try {
+            return Optional.of(Patience.firstOf(
+                    List.copyOf(servers),
+                    TIMEOUT,
+                    (server, limit) -> {
+                        T answer = question.apply(server, limit);
+                        answering.put(agent, server);
+                        return answer;
+                    },
+                    server -> needsLeader || !system.answers(server)));
+        } catch (ClientException | MachineException | EnvironmentUnusableException e) {
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
-    private ConsulClient consul(NodeSpec server) {
-        return cluster.now().consul(server).withCallTimeout(TIMEOUT);
+    private ConsulClient consul(NodeSpec server, Duration limit) {
+        return cluster.now().consul(server).withCallTimeout(limit);
     }
 
-    private NomadClient nomad(NodeSpec server, String namespace) {
-        return cluster.now().nomad(server).withCallTimeout(TIMEOUT).inNamespace(namespace);
+    private NomadClient nomad(NodeSpec server, Duration limit, String namespace) {
+        return cluster.now().nomad(server).withCallTimeout(limit).inNamespace(namespace);
     }
 }

@@ -46,6 +46,7 @@ class DashboardClusterTest {
     private static ClusterStatus.NodeStatus seen(String status) {
         ClusterStatus.AgentStatus agent =
                 new ClusterStatus.AgentStatus(URI.create("https://127.0.0.1:1"), false, status);
-        return new ClusterStatus.NodeStatus(SERVER, "10.64.0.12", true, Optional.of(agent), Optional.empty());
+        return new ClusterStatus.NodeStatus(
+                SERVER, "10.64.0.12", true, Optional.of(agent), Optional.empty(), Optional.empty());
     }
 }

@@ -23,7 +23,6 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +90,7 @@ class AgentStatusTest {
         // The calls of one look: whether it answers, and who leads.
         callsToMiss.set(2);
 
-        List<NodeStatus> seen = ClusterStatus.ofReady(cluster(), Instant.MAX).nodes();
+        List<NodeStatus> seen = ClusterStatus.nodes(cluster());
 
         assertThat(seen.get(0).consul().map(AgentStatus::status)).contains("alive");
         assertThat(seen.get(1).consul().map(AgentStatus::status)).contains("no answer");

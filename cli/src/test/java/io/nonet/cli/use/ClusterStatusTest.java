@@ -84,17 +84,29 @@ class ClusterStatusTest {
                 .isEmpty();
     }
 
-    /** Servers whose agents have these statuses; {@code off} is a machine that is down. */
+    @Test
+    void silentMachinesAreNotCalledDownAndCostNoQuorum() {
+        List<NodeStatus> servers = servers(Agent.CONSUL, "alive", "silent", "silent");
+        assertThat(ClusterStatus.lostQuorum("x", Agent.CONSUL, servers, any -> false))
+                .isEmpty();
+        assertThat(ClusterStatus.problems(servers))
+                .hasSize(2)
+                .doesNotContainAnyElementsOf(ClusterStatus.problems(servers(Agent.CONSUL, "alive", "off", "off")));
+    }
+
+    /** Servers whose agents have these statuses; {@code off} is a machine that is down, {@code silent} one that does not answer. */
     private static List<NodeStatus> servers(Agent agent, String... statuses) {
         List<NodeStatus> servers = new ArrayList<>();
         for (String status : statuses) {
-            Optional<AgentStatus> own = Optional.of(agent(1000, false, status)).filter(any -> !status.equals("off"));
+            Optional<AgentStatus> own = Optional.of(agent(1000, false, status))
+                    .filter(any -> !List.of("off", "silent").contains(status));
             servers.add(new NodeStatus(
                     new NodeSpec("s" + servers.size(), agent.servers()),
                     "-",
                     own.isPresent(),
                     own.filter(any -> agent == Agent.CONSUL),
-                    own.filter(any -> agent == Agent.NOMAD)));
+                    own.filter(any -> agent == Agent.NOMAD),
+                    Optional.of("no answer").filter(any -> status.equals("silent"))));
         }
         return servers;
     }
@@ -112,17 +124,20 @@ class ClusterStatusTest {
                                 "10.64.0.11",
                                 true,
                                 Optional.of(agent(1000, true, "alive")),
+                                Optional.empty(),
                                 Optional.empty()),
                         new NodeStatus(
                                 new NodeSpec("nomad-client-0", Role.NOMAD_CLIENT),
                                 "10.64.0.12",
                                 true,
                                 Optional.of(agent(1001, false, "alive")),
-                                Optional.of(agent(1002, false, "ready"))),
+                                Optional.of(agent(1002, false, "ready")),
+                                Optional.empty()),
                         new NodeStatus(
                                 new NodeSpec("nomad-client-1", Role.NOMAD_CLIENT),
                                 "-",
                                 false,
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty())),
                 Optional.of(NOW.plusSeconds(3600)),

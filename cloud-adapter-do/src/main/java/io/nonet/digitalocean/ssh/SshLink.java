@@ -7,6 +7,7 @@ import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -48,7 +49,10 @@ public final class SshLink {
     private final Map<SshdSocketAddress, Integer> tunnels = new HashMap<>();
 
     private final Semaphore commands = new Semaphore(MAX_COMMANDS, true);
-    private @Nullable ClientSession session;
+    private volatile @Nullable ClientSession session;
+
+    /** When the machine was last found silent, by {@link System#nanoTime}; null if it has answered since. */
+    private volatile @Nullable Long givenUpAt;
 
     /** Connects to nothing yet. */
     public SshLink(SshAccess access, SshAddress address) {
@@ -68,6 +72,7 @@ public final class SshLink {
         }
         ClientSession opened = access.connect(address, limit);
         session = opened;
+        givenUpAt = null;
         for (SshdSocketAddress target : Map.copyOf(tunnels).keySet()) {
             openTunnel(opened, target);
         }
@@ -106,6 +111,50 @@ public final class SshLink {
             throw new IOException("interrupted before it was run", e);
         }
         try {
+            return runNow(limit, connect, command, input);
+        } finally {
+            commands.release();
+        }
+    }
+
+    /**
+     * Runs a command that does nothing, without waiting for its turn.
+     *
+     * @throws IOException if it cannot be run, or does not end within the limit
+     */
+    void ping(Duration limit) throws IOException {
+        if (runNow(limit, limit, List.of("true"), InputStream.nullInputStream()).isEmpty()) {
+            throw new SocketTimeoutException("no answer within " + limit.toMillis() + " ms");
+        }
+    }
+
+    boolean isOpen() {
+        ClientSession current = session;
+        return current != null && current.isOpen();
+    }
+
+    /** Notes whether the last call has ended in silence, after all the time that it could get. */
+    void setSilent(boolean silent) {
+        if (!silent) {
+            givenUpAt = null;
+        } else if (!isGivenUp()) {
+            givenUpAt = System.nanoTime();
+        }
+    }
+
+    boolean isSilent() {
+        return givenUpAt != null;
+    }
+
+    /** Whether it was found silent within the last minute. */
+    boolean isGivenUp() {
+        Long since = givenUpAt;
+        return since != null && System.nanoTime() - since < TimeUnit.MINUTES.toNanos(1);
+    }
+
+    private Optional<ExecResult> runNow(Duration limit, Duration connect, List<String> command, InputStream input)
+            throws IOException {
+        try {
             return run(session(connect), limit, command, input);
         } catch (IOException e) {
             if (!wasRefused(e)) {
@@ -115,8 +164,6 @@ public final class SshLink {
             try (ClientSession own = access.connect(address, connect)) {
                 return run(own, limit, command, input);
             }
-        } finally {
-            commands.release();
         }
     }
 
@@ -127,8 +174,9 @@ public final class SshLink {
 
     /** Closes the session; the next call opens a new one. */
     public synchronized void drop() {
-        if (session != null) {
-            session.close(true);
+        ClientSession current = session;
+        if (current != null) {
+            current.close(true);
             session = null;
         }
     }

@@ -5,6 +5,7 @@ import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
@@ -21,9 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
@@ -106,8 +111,9 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
 
     private int forward(String host, int port) {
         try {
+            connect("a tunnel");
             return link.forward(host, port, CONNECT_LIMIT);
-        } catch (IOException e) {
+        } catch (IOException | MachineException e) {
             LOG.debug("{}: no way to its port {}: {}", node.name(), port, e.getMessage());
             return CLOSED_PORT;
         }
@@ -115,7 +121,7 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
 
     @Override
     public ExecResult exec(Duration limit, List<String> command) {
-        return run(limit, CONNECT_LIMIT, command, String.join(" ", command), InputStream.nullInputStream());
+        return run(limit, command, String.join(" ", command), InputStream.nullInputStream());
     }
 
     /**
@@ -129,17 +135,38 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
         List<String> words = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         words.addAll(arguments);
         String shown = script.lines().findFirst().orElse("");
-        return run(limit, CONNECT_LIMIT, words, shown, input);
+        return run(limit, words, shown, input);
     }
 
-    private ExecResult run(Duration limit, Duration connect, List<String> command, String words, InputStream input) {
+    private ExecResult run(Duration limit, List<String> command, String words, InputStream input) {
+        connect(words);
         try {
-            return link.run(limit, connect.compareTo(limit) < 0 ? connect : limit, command, input)
-                    .orElseThrow(
-                            () -> new MachineException(node.name(), "'" + words + "' did not end within " + limit));
+            return link.run(limit, CONNECT_LIMIT, command, input)
+                    .orElseThrow(() -> new MachineException(
+                            node.name(), "'" + words + "' did not end within " + limit, new TimeoutException()));
         } catch (IOException e) {
-            throw new MachineException(node.name(), "cannot run '" + words + "': " + e.getMessage(), e);
+            throw cannotRun(words, e);
         }
+    }
+
+    /** Opens the session, if there is none. Unlike a command, that is safe to repeat. */
+    private void connect(String purpose) {
+        patiently(CHECK_LIMIT, limit -> {
+            try {
+                return link.session(limit);
+            } catch (IOException e) {
+                throw cannotRun(purpose, e);
+            }
+        });
+    }
+
+    private MachineException cannotRun(String words, IOException failure) {
+        // SSHD reports an interrupt as the cause of a failure, and clears the thread's flag.
+        if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(InterruptedException.class::isInstance)) {
+            Thread.currentThread().interrupt();
+        }
+        return new MachineException(node.name(), "cannot run '" + words + "': " + failure.getMessage(), failure);
     }
 
     @Override
@@ -172,22 +199,49 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
                 .stripTrailing();
     }
 
+    /** A machine that refuses the connection, or that Nonet has switched off, is down. One that is silent gets more time. */
     @Override
     public boolean isUp() {
+        boolean hadSession = link.isOpen();
         try {
-            return answers(CHECK_LIMIT);
+            return patiently(CHECK_LIMIT, this::answers);
         } catch (MachineException e) {
-            // A lost session may look open for a while. If the machine is only busy, others still use the session.
-            if (e.getCause() instanceof IOException) {
-                link.drop();
+            if (Thread.currentThread().isInterrupted()) {
+                return false;
             }
-            return false;
+            // A lost session may look open for a while, and says nothing about the machine.
+            link.drop();
+            return hadSession && !Patience.isTimeout(e) && isUp();
+        }
+    }
+
+    @Override
+    public Optional<String> silence() {
+        return link.isSilent() && !power.isOff()
+                ? Optional.of("SSH to " + link + " was silent for over " + Patience.LIMIT.toSeconds()
+                        + " s. Its firewall admits only the address from which it was launched")
+                : Optional.empty();
+    }
+
+    /** A machine that has just used up all patience gets none, or each further call would take as long. */
+    private <T> T patiently(Duration first, Function<Duration, T> call) {
+        try {
+            return Patience.call(first, call, () -> link.isGivenUp() || power.isOff());
+        } catch (MachineException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                link.setSilent(Patience.isTimeout(e) && !power.isOff());
+            }
+            throw e;
         }
     }
 
     private boolean answers(Duration limit) {
-        return run(limit, limit, List.of("true"), "true", InputStream.nullInputStream())
-                .succeeded();
+        try {
+            link.ping(limit);
+            return true;
+        } catch (IOException e) {
+            throw cannotRun("true", e);
+        }
     }
 
     /**
@@ -271,5 +325,10 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     public interface Power {
         /** Switches the machine on, or off as a power cut does. Returns once that is done; SSH may not answer yet. */
         void turn(boolean on);
+
+        /** Whether the machine was last switched off, by any process. A droplet that is off refuses nothing, but is silent. */
+        default boolean isOff() {
+            return false;
+        }
     }
 }

@@ -143,7 +143,7 @@ class SshMachineTest {
     }
 
     @Test
-    void busyMachineKeepsItsSession() {
+    void busyMachineIsUpAndKeepsItsSession() {
         SshMachine machine = machine();
         AtomicBoolean wasDown = new AtomicBoolean();
         // As many commands as can run at a time; they end after isUp() was called.
@@ -164,7 +164,7 @@ class SshMachineTest {
                     wasDown.set(!machine.isUp());
                     touch(folder.resolve("checked"));
                 }));
-        assertThat(wasDown).isTrue();
+        assertThat(wasDown).isFalse();
     }
 
     @Test
@@ -226,6 +226,37 @@ class SshMachineTest {
                 assertThat(client.getInputStream().read()).isEqualTo('x');
             }
         }
+    }
+
+    @Test
+    void machineThatMissesTheFirstHandshakeIsUp() {
+        server.ignoreNextLogin();
+        assertThat(machine().isUp()).isTrue();
+    }
+
+    @Test
+    void silentMachineThatWasSwitchedOffIsNotWaitedFor() {
+        Power off = new Power() {
+            @Override
+            public void turn(boolean on) {}
+
+            @Override
+            public boolean isOff() {
+                return true;
+            }
+        };
+        server.ignoreNextLogin();
+        SshMachine machine = new SshMachine(NINE, CONSUL, "127.0.0.1", new SshLink(access, server.address()), off);
+        assertThat(machine.isUp()).isFalse();
+        assertThat(machine.silence()).isEmpty();
+    }
+
+    @Test
+    void machineWhoseSessionWasLostIsUp() {
+        SshMachine machine = machine();
+        assertThat(machine.isUp()).isTrue();
+        server.closeSessions();
+        assertThat(machine.isUp()).isTrue();
     }
 
     @Test

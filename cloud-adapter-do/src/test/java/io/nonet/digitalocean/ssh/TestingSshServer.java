@@ -16,6 +16,7 @@ import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.auth.pubkey.PublickeyAuthenticator;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
@@ -62,6 +63,16 @@ final class TestingSshServer implements AutoCloseable {
 
     SshAddress address() {
         return new SshAddress("127.0.0.1", port);
+    }
+
+    /** Never answers the next login. */
+    void ignoreNextLogin() {
+        PublickeyAuthenticator usual = server.getPublickeyAuthenticator();
+        server.setPublickeyAuthenticator((user, shown, session) -> {
+            server.setPublickeyAuthenticator(usual);
+            session.getIoSession().suspendRead();
+            return true;
+        });
     }
 
     /** Closes all sessions, as if the network failed. */

@@ -1,0 +1,93 @@
+package io.nonet.cluster.internal;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Tells a refusal from no answer yet. An answer or a refusal is a fact at once. A missed time limit is none, since a busy host misses it,
+ * too: the question is asked again with twice the limit, until the limits add up to 30 s. So the question must be safe to repeat.
+ *
+ * <p>Silence is believed at once only if the caller knows its reason, such as a fault that has frozen the agent.
+ */
+public final class Patience {
+    /** Consul and Nomad themselves give up a node that is silent for so long. */
+    public static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private Patience() {}
+
+    /**
+     * Asks until the result is a fact, or the time is up. Asks at least twice before that, however long the first limit is.
+     *
+     * @param question gets its time limit
+     * @param isOpen whether a result rests on a missed limit that nothing explains
+     * @return the last result
+     */
+    public static <T> T until(Duration first, Function<Duration, T> question, Predicate<T> isOpen) {
+        T result = question.apply(first);
+        Duration limit = first;
+        Duration spent = first;
+        while (!Thread.currentThread().isInterrupted() && isOpen.test(result)) {
+            limit = limit.multipliedBy(2);
+            spent = spent.plus(limit);
+            result = question.apply(limit);
+            if (spent.compareTo(LIMIT) >= 0) {
+                break;
+            }
+        }
+        return result;
+    }
+
+    /**
+     * Makes a call that fails with an exception. Throws its refusal, or its last time-out.
+     *
+     * @param isExplained whether its silence has a known reason; only asked after a time-out
+     */
+    public static <T> T call(Duration first, Function<Duration, T> call, BooleanSupplier isExplained) {
+        return firstOf(List.of(call), first, Function::apply, any -> isExplained.getAsBoolean());
+    }
+
+    /**
+     * The answer of the first server that gives one. Each is asked before a silent one gets more time. If none answers, throws the last
+     * failure.
+     *
+     * @param servers at least one
+     */
+    public static <S, T> T firstOf(
+            List<S> servers, Duration first, BiFunction<S, Duration, T> call, Predicate<S> isExplained) {
+        List<S> open = new ArrayList<>(servers);
+        List<RuntimeException> failures = new ArrayList<>();
+        Function<Duration, Optional<T>> round = limit -> {
+            for (S server : List.copyOf(open)) {
+                try {
+                    return Optional.of(call.apply(server, limit));
+                } catch (RuntimeException e) {
+                    failures.add(e);
+                    if (!isTimeout(e)) {
+                        open.remove(server);
+                    }
+                }
+            }
+            return Optional.empty();
+        };
+        return until(first, round, answer -> answer.isEmpty() && !open.stream().allMatch(isExplained))
+                .orElseThrow(() -> failures.get(failures.size() - 1));
+    }
+
+    /** Whether a failure says only that there was no answer in time. */
+    public static boolean isTimeout(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof InterruptedIOException || cause instanceof TimeoutException) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,74 @@
+package io.nonet.cluster.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PatienceTest {
+    private static final int REFUSES = -1;
+    private static final int NEVER = Integer.MAX_VALUE;
+
+    private final List<Long> limits = new ArrayList<>();
+
+    @Test
+    void aQuickServerIsTakenBeforeASlowOneIsWaitedFor() {
+        assertThat(first(false, 10, NEVER, 1)).isEqualTo(1);
+        assertThat(limits).containsOnly(2L);
+    }
+
+    @Test
+    void aSlowServerIsWaitedForIfNoneIsQuick() {
+        assertThat(first(false, REFUSES, NEVER, 10)).isEqualTo(10);
+    }
+
+    @Test
+    void aRefusalIsAFactAtOnce() {
+        assertThatThrownBy(() -> first(false, REFUSES)).hasCauseInstanceOf(ConnectException.class);
+        assertThat(limits).hasSize(1);
+    }
+
+    @Test
+    void silenceIsAFactAfterThirtySeconds() {
+        assertThatThrownBy(() -> first(false, NEVER)).matches(Patience::isTimeout);
+        assertThat(limits).containsExactly(2L, 4L, 8L, 16L);
+    }
+
+    @Test
+    void silenceWithAReasonIsAFactAtOnce() {
+        assertThatThrownBy(() -> first(true, 10)).matches(Patience::isTimeout);
+        assertThat(limits).hasSize(1);
+    }
+
+    @Test
+    void anInterruptEndsIt() {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> first(false, 10)).matches(Patience::isTimeout);
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    /** @param servers the seconds that each takes */
+    private int first(boolean isExplained, Integer... servers) {
+        return Patience.firstOf(
+                List.of(servers),
+                Duration.ofSeconds(2),
+                (seconds, limit) -> {
+                    limits.add(limit.toSeconds());
+                    if (seconds == REFUSES || seconds > limit.toSeconds()) {
+                        throw new UncheckedIOException(
+                                seconds == REFUSES ? new ConnectException() : new SocketTimeoutException());
+                    }
+                    return seconds;
+                },
+                any -> isExplained);
+    }
+}
