@@ -20,7 +20,7 @@ get_debian() {
     refusal="$DEBIAN_IMAGE cannot be pulled: ${refusal##*$'\n'}"
     say "$refusal"
     command -v apt-get >/dev/null || missing "$refusal" "try again when the registry answers, or: docker load -i FILE, with that image in it"
-    need mmdebstrap "$refusal" "mmdebstrap uidmap debian-archive-keyring" "" ""
+    need mmdebstrap "it makes Debian, since $DEBIAN_IMAGE cannot be pulled" "mmdebstrap uidmap debian-archive-keyring" "" ""
     [ "$(id -u)" = 0 ] || need newuidmap "without root mmdebstrap needs it" uidmap "" ""
     make_debian
 }
@@ -33,7 +33,7 @@ make_debian() {
     say "making Debian $DEBIAN_SUITE from its packages, which takes a minute"
     # Without --quiet, which would hide the reason of a failure.
     # shellcheck disable=SC2016 # mmdebstrap sets $1
-    quietly on_standard_streams mmdebstrap --architectures="$architecture" --variant=minbase "${merged[@]}" \
+    with_progress "making Debian" 0 on_standard_streams mmdebstrap --architectures="$architecture" --variant=minbase "${merged[@]}" \
         --aptopt='Acquire::Retries "5"' \
         --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
         "$DEBIAN_SUITE" "$work/debian.tar" || missing "mmdebstrap cannot make Debian" "see its words above. On Ubuntu it needs the package debian-archive-keyring"

@@ -3,11 +3,14 @@
 # times. They must also work on macOS, which has Bash 3.2 and Perl, but neither flock nor timeout.
 
 install=${NONET_INSTALL:-yes} # no: install nothing, and print what is missing
+last_words=                   # a file that gets the reason of a failure, for a caller that prints it later
+otherwise=                    # a further way out of any failure
 
 # missing WHAT REMEDY: prints what is missing and what to do about it, and exits with the code for an unusable environment.
 missing() {
-    echo "nonet: $1" >&2
-    echo "  What to do: $2" >&2
+    local text="nonet: $1"$'\n'"  What to do: $2"
+    [ -z "$otherwise" ] || text+=$'\n'"  $otherwise"
+    if [ -n "$last_words" ]; then echo "$text" >"$last_words"; else echo "$text" >&2; fi
     exit 3
 }
 
@@ -57,13 +60,58 @@ apt_install() {
 
 # quietly COMMAND…: runs COMMAND, and hides its output unless it fails. Then it prints the last 30 lines.
 output=
-quietly() {
-    local status=0
+quietly() { with_progress "" 0 "$@"; }
+
+# with_progress WHAT STEPS COMMAND…: runs COMMAND quietly, and tells every 20 s that WHAT goes on, by the caller's function "say".
+# STEPS is the number of lines that COMMAND prints, or 0 if that is unknown.
+with_progress() {
+    local what=$1 steps=$2 began=$SECONDS asked share="" status=0
+    shift 2
     output=$(mktemp)
-    "$@" >"$output" 2>&1 || status=$?
+    # The pipe carries nothing, and closes when COMMAND ends. In Bash 3.2 only the time tells that from a time-out of read.
+    { "$@" >"$output" 2>&1 || exit; } | while asked=$SECONDS && ! read -r -t 20 _ && [ $((SECONDS - asked)) -ge 19 ]; do
+        [ "$steps" = 0 ] || share=", step $(awk 'END { print NR }' "$output") of $steps"
+        [ -z "$what" ] || say "still $what ($((SECONDS - began)) s$share)"
+    done || status=$?
     [ $status = 0 ] || tail -n 30 "$output" >&2
     rm -f "$output"
     return $status
+}
+
+# in_background COMMAND…: starts COMMAND beside this script, one at a time. The script must call stop_background when it exits.
+background="" background_words=""
+in_background() {
+    background_words=$(mktemp)
+    # This gives it a process group of its own, so that one signal ends all that it has started.
+    set -m
+    (
+        set +m
+        trap 'rm -f "$output"' EXIT
+        trap 'exit 130' TERM
+        last_words=$background_words "$@"
+    ) </dev/null &
+    background=$!
+    set +m
+}
+
+# await_background: waits for that command, if there is one. If it has failed, exits with its reason as the last lines.
+await_background() {
+    [ -n "$background" ] || return 0
+    local status=0
+    wait "$background" || status=$?
+    background=
+    cat "$background_words" >&2
+    rm -f "$background_words"
+    [ $status = 0 ] || exit $status
+}
+
+# check_background: like await_background, but does not wait.
+check_background() { kill -0 "$background" 2>/dev/null || await_background; }
+
+stop_background() {
+    [ -n "$background" ] || return 0
+    { kill -- "-$background" && wait "$background"; } 2>/dev/null || true
+    rm -f "$background_words"
 }
 
 # within SECONDS COMMAND…: runs COMMAND. After SECONDS, kills it with all that it has started, and fails with 124.
@@ -101,7 +149,16 @@ lock_file() {
 }
 
 # engine_answers: succeeds if the Docker engine that the docker command uses answers. Sets "problem" to that command's errors.
-engine_answers() { problem=$(within 10 docker version 2>&1 >/dev/null); }
+# Fails if the engine refuses. Exits if it stays silent: it runs then, and must not be started again.
+engine_answers() {
+    local limit status
+    for limit in 10 20 40; do
+        status=0
+        problem=$(within $limit docker version 2>&1 >/dev/null) || status=$?
+        case $status in 124 | 137) echo "nonet: Docker has not answered within $limit s" >&2 ;; *) return $status ;; esac
+    done
+    missing "Docker runs, but does not answer" "try again when this computer is less busy, or restart Docker"
+}
 
 # engine [ADDRESS]: succeeds once Docker answers. As root on Linux it installs and starts Docker; otherwise it says how, and exits.
 # ADDRESS is the engine that the user has chosen, if there is no docker command to ask.
@@ -135,6 +192,17 @@ engine() {
     if engine_answers; then return; fi
     [ "$install" = yes ] || missing "Docker is not running" "start it (systemctl start docker, or dockerd), or leave out --no-install"
     start_engine
+}
+
+# lacks_image BUILD OPTION…: fails if Docker has the images of the script BUILD with these options. Otherwise it starts Docker if
+# needed, and exits unless they may be built.
+lacks_image() {
+    local build=$1
+    shift
+    if within 10 "$build" --check "$@" >/dev/null 2>&1; then return 1; fi
+    engine "${DOCKER_HOST:-}"
+    [ "$install" = yes ] || "$build" --check "$@" >/dev/null \
+        || missing "the machine image is not built" "run images/build${*:+ $*} (takes minutes, only once), or leave out --no-install"
 }
 
 start_engine() {

@@ -36,16 +36,19 @@ fabio() {
 }
 
 # program FILE VERSION RELEASE MODULE PACKAGE CGO FLAGS…: adds a program to the image's files. Takes it from the cache if it is
-# there. Otherwise the function RELEASE downloads it. If that fails, it is compiled from PACKAGE, in the version that MODULE in
-# go/ pins.
+# there. Otherwise the function RELEASE downloads it. If that fails, it comes from conda-forge, or is compiled from PACKAGE, in the
+# version that MODULE in go/ pins.
 program() {
     local file=$1 name=${1##*/} version=$2 release=$3 kept
     shift 3
+    check_background
     ready=$((ready + 1))
     say "program $ready of $expected: $name $version"
     kept="$cache/programs/$name-$version-$architecture-$({ cat "go/$1"/go.*; echo "$*"; } | short_sum 12)"
     if [ ! -s "$kept" ]; then
-        if [ "$official" != yes ] || ! "$release" "$name" "$version"; then compile "$name" "$version" "$@"; fi
+        if [ "$official" != yes ] || ! { "$release" "$name" "$version" || pinned_build "$name" "$version"; }; then
+            compile "$name" "$version" "$@"
+        fi
         chmod 755 "$work/$name"
         mv "$work/$name" "$kept"
     fi
@@ -80,6 +83,23 @@ fabio_release() { # NAME VERSION
     download "$fabio_url/v$2" "$binary" "$1-$2.sha256" && mv "$work/$binary" "$work/$1"
 }
 
+# pinned_build NAME VERSION: takes conda-forge's build of this very version, if its checksum is known.
+pinned_build() {
+    local sums=publishers/conda-forge.sha256 pinned
+    pinned=$(awk -v wanted="$architecture/$1=$2=" 'index($2, wanted) == 1 { print $2 }' $sums)
+    [ -n "$pinned" ] && from_conda_forge "$1" "${pinned#*/}" || return 1
+    require_checksum "conda-forge/$1" $sums "$pinned"
+}
+
+# from_conda_forge NAME PACKAGE: takes a program from a package, such as nomad=1.6.3. Micromamba knows the user's mirrors.
+from_conda_forge() {
+    local subdir=${architecture/amd64/64}
+    command -v micromamba >/dev/null || return 1
+    say "taking it from conda-forge"
+    MAMBA_REGISTER_ENVS=false with_progress "downloading $1" 0 micromamba create --yes --quiet --prefix "$work/conda-$1" --no-deps \
+        --override-channels --channel conda-forge --platform "linux-${subdir/arm64/aarch64}" "$2" && cp "$work/conda-$1/bin/$1" "$work/$1"
+}
+
 # download FOLDER FILE SUMS: downloads FILE from a publisher's site. Exits if its checksum differs from the one in the list
 # SUMS on the same site.
 download() {
@@ -103,6 +123,7 @@ require_signature() {
     local list said status=0
     list=$(shown "$1/$2")
     get "$1/$2.sig" || missing "$list has no signature: $refusal" "try again; a mirror must have HashiCorp's file $2.sig, too"
+    await_background # for the unpacker
     cp publishers/hashicorp.asc "$work/"
     # shellcheck disable=SC2016 # the container's shell sets $1
     said=$(tar -cf - -C "$work" hashicorp.asc "$2" "$2.sig" | docker run --rm --interactive --network none --entrypoint sh "$unpacker" \
@@ -143,21 +164,33 @@ get() {
 }
 
 compile() { # NAME VERSION MODULE PACKAGE CGO FLAGS…
-    local name=$1 version=$2 module=$3 package=$4 cgo=$5 compiled
+    local name=$1 version=$2 module=$3 package=$4 cgo=$5 compiled steps
     shift 5
     need_go "$name $version"
     [ "$cgo" = 0 ] || need_c_compiler
     say "building it from source"
-    # The programs are stripped, so they are built without debugging data, which saves a tenth of the time. The Go checksum
-    # database has no entry for fabio's module. Our own go.sum pins it instead.
-    (cd "go/$module" && GOFLAGS=-mod=readonly GONOSUMDB=github.com/fabiolb/fabio GOOS=linux GOARCH=$architecture CGO_ENABLED=$cgo \
-        quietly go build -buildvcs=false -trimpath -gcflags=all=-dwarf=false "$@" -o "$work/$name" "$package") \
-        || missing "$name $version cannot be built" \
-            "see Go's messages above. If it cannot download a module, set GOPROXY to a proxy that has it; or set NONET_HASHICORP_URL, NONET_TOXIPROXY_URL and NONET_FABIO_URL to mirrors of the releases"
+    # The programs are stripped, so they are built without debugging data, which saves a tenth of the time.
+    local flags=(-buildvcs=false -trimpath -gcflags=all=-dwarf=false "$@")
+    {
+        with_progress "downloading the source of $name" 0 list_stale_packages \
+            && steps=$(awk 'END { print NR }' "$work/stale") \
+            && with_progress "compiling $name" "$steps" go_in_module build -v "${flags[@]}" -o "$work/$name" "$package"
+    } || missing "$name $version cannot be built" \
+        "see Go's messages above. If it cannot download a module, set GOPROXY to a proxy that has it; or set NONET_HASHICORP_URL, NONET_TOXIPROXY_URL and NONET_FABIO_URL to mirrors of the releases"
     compiled=$(go version -m "$work/$name" | awk '$1 == "mod" { print $3 }')
     [ "$compiled" = "v$version" ] \
         || missing "versions.env says $name $version, go/$module/go.mod builds $compiled" "make both say the same"
 }
+
+# Go downloads as many modules at once as GOMAXPROCS says.
+list_stale_packages() { GOMAXPROCS=16 go_in_module list -deps -f '{{if .Stale}}{{.ImportPath}}{{end}}' "${flags[@]}" "$package" >"$work/stale"; }
+
+# The Go checksum database has no entry for fabio's module; our own go.sum pins it instead. The compiler collects its garbage less
+# often than it would, up to a limit.
+go_in_module() (
+    cd "go/$module" || exit
+    GOFLAGS=-mod=readonly GONOSUMDB=github.com/fabiolb/fabio GOOS=linux GOARCH=$architecture CGO_ENABLED=$cgo GOGC=600 GOMEMLIMIT=2GiB go "$@"
+)
 
 need_go() { # WHAT: the program to build
     local why="$1 has to be built from source" remedy found

@@ -10,10 +10,7 @@ add_traefik() {
     if [ ! -s "$kept" ]; then
         if download "$site/v$TRAEFIK_VERSION" "${release}_linux_$architecture.tar.gz" "${release}_checksums.txt"; then
             tar -xzf "$work/${release}_linux_$architecture.tar.gz" -C "$work" traefik
-        elif command -v micromamba >/dev/null && ! on_macos && say "taking it from conda-forge" \
-            && quietly micromamba create --yes --prefix "$work/conda" --override-channels --channel conda-forge "traefik=$TRAEFIK_VERSION"; then
-            cp "$work/conda/bin/traefik" "$work/traefik"
-        else
+        elif ! from_conda_forge traefik "traefik=$TRAEFIK_VERSION"; then
             missing "$refusal" "try again, or name a mirror with NONET_TRAEFIK_URL"
         fi
         mv "$work/traefik" "$kept"

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -201,6 +202,30 @@ class ImageBuildScriptTest {
         assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(scripts.said())
                 .contains("403 Forbidden", "toxiproxy-server 2.12.0 cannot be built", "GOPROXY", "NONET_TOXIPROXY_URL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pinned, 0", "another, 3"})
+    void takesOnlyThePinnedBuildFromCondaForge(String served, int exitCode) throws Exception {
+        site.remove("/nomad/1.6.3/nomad_1.6.3_SHA256SUMS");
+        scripts.script(
+                "images/publishers/conda-forge.sha256",
+                ReleaseSite.sha256("pinned".getBytes(UTF_8)) + "  riscv64/nomad=1.6.3=h0_0\n");
+        scripts.standIn("micromamba", """
+                echo "${@: -2}" >>"$CALLS"
+                while [ "$1" != --prefix ]; do shift; done
+                mkdir -p "$2/bin" && printf %s >"$2/bin/nomad"
+                """.formatted(served));
+        assertThat(build()).as(scripts.said()).isEqualTo(exitCode);
+        assertThat(scripts.calls()).contains("linux-riscv64 nomad=1.6.3=h0_0");
+        assertThat(scripts.calls().contains("./binaries/opt/nomad/1.6.3/nomad")).isEqualTo(exitCode == 0);
+    }
+
+    @Test
+    void endsWithTheReasonWhyThereIsNoDebian() throws Exception {
+        scripts.standIn("docker", "[ $1 != pull ] || exit 1\n" + DOCKER);
+        assertThat(build()).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said().lines()).last().asString().contains("docker load");
     }
 
     @Test
