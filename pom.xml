@@ -41,6 +41,7 @@
         <module>examples</module>
         <module>cli</module>
         <module>bench</module>
+        <module>cluster-tests</module>
     </modules>
 
     <properties>
@@ -48,12 +49,14 @@
         <maven.compiler.release>17</maven.compiler.release>
         <!-- If true, skips all checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -->
         <skipChecks>false</skipChecks>
-        <!-- If true, skips the scenarios, for computers without a container engine. -->
-        <skipScenarios>false</skipScenarios>
+        <skipTests>false</skipTests>
+        <!-- If true, skips the tests on containers, for computers without a container engine. -->
+        <skipScenarios>${skipTests}</skipScenarios>
+        <withoutDocker>To run all checks and tests that need no Docker: ./mvnw verify -DskipScenarios</withoutDocker>
         <!-- If true, skips the tests on containers that stand in for droplets. -->
         <skipDropletContainers>${skipScenarios}</skipDropletContainers>
         <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, DropletCommandsIT, TryIT, FixIT, RepositoryIT, TrialIT</clusterTests>
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, TrySmokeIT, DropletSmokeIT</clusterTests>
         <!-- If true, a module fails if none of its tests on containers has run. -->
         <allClusterTests>false</allClusterTests>
         <!-- False in the module that runs the scenarios, which makes their reports afterwards. -->
@@ -482,6 +485,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
+                        <skip>${inLanes}</skip>
                         <!-- Tests on containers mostly wait, so two can run at once. -->
                         <forkCount>2</forkCount>
                         <environmentVariables>
@@ -566,9 +570,110 @@
                 </configuration>
             </plugin>
             <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <version>3.6.0</version>
+                <executions>
+                    <execution>
+                        <!-- The property is "true" unless -pl leaves out the module cluster-tests. -->
+                        <id>modules-of-this-build</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>regex-property</goal>
+                        </goals>
+                        <configuration>
+                            <name>hasClusterTests</name>
+                            <value>not in ${session.projects}</value>
+                            <regex>.*:nonet-cluster-tests:.*</regex>
+                            <replacement>true</replacement>
+                            <failIfNoMatch>false</failIfNoMatch>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <!-- Error Prone sees only what is compiled, and ./nonet compiles without it. Such classes are compiled again. -->
+                        <id>unchecked-classes</id>
+                        <phase>initialize</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                                <property name="unchecked" location="${project.build.directory}/unchecked" />
+                                <available property="wasUnchecked" file="${unchecked}" />
+                                <echo if:true="${skipChecks}" file="${unchecked}" message="" />
+                                <delete unless:true="${skipChecks}" if:set="wasUnchecked" dir="${project.build.directory}" includes="unchecked,classes/**/*.class" />
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- Maven takes this POM through all phases before any module, so a build that cannot pass ends at once. -->
+                        <id>docker-and-images</id>
+                        <inherited>false</inherited>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${skipScenarios}</skip>
+                            <target unless="skipITs">
+                                <property name="problemFile" location="${project.build.directory}/prepare.txt" />
+                                <echo file="${problemFile}" message="cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
+                                <!-- The group smoke needs no other images than this class. -->
+                                <condition property="chosen" value="LeaderElectionScenario">
+                                    <equals arg1="${groups}" arg2="smoke" />
+                                </condition>
+                                <condition property="chosen" value="${it.test}" else="${clusterTests}">
+                                    <isset property="it.test" />
+                                </condition>
+                                <exec executable="${project.basedir}/cluster-tests/prepare" resultproperty="prepared" taskname="nonet">
+                                    <arg value="${chosen}" />
+                                    <arg value="${allClusterTests}" />
+                                    <arg value="${problemFile}" />
+                                </exec>
+                                <loadfile property="problem" srcFile="${problemFile}" encoding="UTF-8" />
+                                <fail message="${problem}">
+                                    <condition>
+                                        <isfailure code="${prepared}" />
+                                    </condition>
+                                </fail>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- The module cluster-tests runs the tests on containers of all modules from one queue. If options choose
+                             among the modules or their tests, each module runs its own instead. -->
+                        <id>who-runs-the-tests</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target>
+                                <condition property="inLanes" else="false">
+                                    <and>
+                                        <istrue value="${hasClusterTests}" />
+                                        <isfalse value="${skipScenarios}" />
+                                        <isfalse value="${skipDropletContainers}" />
+                                        <isfalse value="${skipCommandTests}" />
+                                        <isfalse value="${skipExtensionTests}" />
+                                    </and>
+                                </condition>
+                                <condition property="skipLanes" value="false" else="true">
+                                    <istrue value="${inLanes}" />
+                                </condition>
+                                <condition property="skipOwnScenarios" value="true" else="${skipScenarios}">
+                                    <istrue value="${inLanes}" />
+                                </condition>
+                            </target>
+                        </configuration>
+                    </execution>
                     <execution>
                         <!-- Tests do not inherit the caller's NONET_… and NOMAD_VAR_… variables. Those on clusters keep the ones
                              that say where programs come from, and the options for real droplets. Surefire takes neither a
@@ -640,7 +745,6 @@
                             <goal>analyze-only</goal>
                         </goals>
                         <configuration>
-                            <mdep.analyze.skip>${skipChecks}</mdep.analyze.skip>
                             <skip>${skipChecks}</skip>
                             <failOnWarning>true</failOnWarning>
                             <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
@@ -779,29 +883,8 @@
             </properties>
         </profile>
         <profile>
-            <!-- Runs the tests on containers of all modules from one queue, in the module cluster-tests, and not each in its own
-                 module. ./nonet verify chooses this. -->
+            <!-- Does nothing. The runs of earlier releases have -Planes in the command that repeats them. -->
             <id>lanes</id>
-            <modules>
-                <module>cluster-tests</module>
-            </modules>
-            <properties>
-                <!-- How many classes run at once. They mostly wait; docs/figures.md says what two cores bear. -->
-                <lanes>3</lanes>
-            </properties>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-failsafe-plugin</artifactId>
-                            <configuration>
-                                <skip>true</skip>
-                            </configuration>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
-            </build>
         </profile>
         <profile>
             <!-- -Dit.test selects scenarios, which do not include the tests on droplets. -->

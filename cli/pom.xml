@@ -80,7 +80,6 @@
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.assertj</groupId>
@@ -146,6 +145,15 @@
                         </manifestEntries>
                     </archive>
                 </configuration>
+                <executions>
+                    <execution>
+                        <!-- For the module cluster-tests. -->
+                        <id>tests</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -435,26 +443,6 @@
                 <!-- No test in a group needs the release archive. -->
                 <assembly.skipAssembly>true</assembly.skipAssembly>
             </properties>
-        </profile>
-        <profile>
-            <id>lanes</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-jar-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <!-- For the module cluster-tests. -->
-                                <id>tests</id>
-                                <goals>
-                                    <goal>test-jar</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -13,7 +13,7 @@
 
     <properties>
         <ryuk.disabled>true</ryuk.disabled>
-        <skipRunIndex>${skipScenarios}</skipRunIndex>
+        <skipRunIndex>${skipLanes}</skipRunIndex>
     </properties>
 
     <dependencies>
@@ -101,7 +101,22 @@
                             <goal>run</goal>
                         </goals>
                         <configuration>
-                            <target>
+                            <skip>${skipLanes}</skip>
+                            <exportAntProperties>true</exportAntProperties>
+                            <target unless="skipITs">
+                                <!-- An engine may build images and yet run no cluster, as a rootless one does. Each test would fail at that. -->
+                                <java jar="${maven.multiModuleProjectDirectory}/cli/target/nonet.jar" fork="true" outputproperty="findings" resultproperty="doctor">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1" />
+                                    <arg value="doctor" />
+                                </java>
+                                <fail message="This computer cannot run a cluster:${line.separator}${findings}${line.separator}${withoutDocker}">
+                                    <condition>
+                                        <isfailure code="${doctor}" />
+                                    </condition>
+                                </fail>
+                                <!-- Ant keeps a value that -Dlanes has set. -->
+                                <exec executable="${project.basedir}/lanes" outputproperty="lanes" failonerror="true" />
+                                <echo level="info" message="The tests on containers run in ${lanes} lanes; -Dlanes=N chooses another number." />
                                 <exec executable="awk" output="${project.basedir}/.surefire-durations" failonerror="true">
                                     <arg value='{ print "1," $1 "000," $2 ",all" }' />
                                     <arg file="durations.tsv" />
@@ -120,7 +135,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <skip>${skipScenarios}</skip>
+                    <skip>${skipLanes}</skip>
                     <dependenciesToScan>
                         <dependency>io.nonet:nonet-scenarios</dependency>
                         <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
@@ -137,7 +152,7 @@
                     <systemPropertyVariables>
                         <nonet.runs>${maven.multiModuleProjectDirectory}/runs</nonet.runs>
                         <nonet.jar>${maven.multiModuleProjectDirectory}/cli/target/nonet.jar</nonet.jar>
-                        <nonet.repeat>mvn -B verify -Planes -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
+                        <nonet.repeat>./mvnw verify -DclusterTests={test} -Dnonet.seed={seed}{versions}</nonet.repeat>
                     </systemPropertyVariables>
                 </configuration>
                 <executions>

@@ -71,9 +71,6 @@
             <properties>
                 <skipExamples>${skipScenarios}</skipExamples>
             </properties>
-        </profile>
-        <profile>
-            <id>lanes</id>
             <dependencies>
                 <!-- Only for the order: the example launches a cluster, which should not be a further lane. -->
                 <dependency>

@@ -139,6 +139,19 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- For the module cluster-tests. -->
+                        <id>tests</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <skipITs>${skipScenarios}</skipITs>
@@ -198,7 +211,7 @@
 
     <properties>
         <ryuk.disabled>true</ryuk.disabled>
-        <skipRunIndex>${skipScenarios}</skipRunIndex>
+        <skipRunIndex>${skipOwnScenarios}</skipRunIndex>
         <scenarios.forks>2</scenarios.forks>
         <skipExtensionTests>${skipScenarios}</skipExtensionTests>
         <someScenarioRuns>true</someScenarioRuns>
@@ -229,29 +242,6 @@
             <properties>
                 <someScenarioRuns>false</someScenarioRuns>
             </properties>
-        </profile>
-        <profile>
-            <id>lanes</id>
-            <properties>
-                <skipRunIndex>true</skipRunIndex>
-            </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-jar-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <!-- For the module cluster-tests. -->
-                                <id>tests</id>
-                                <goals>
-                                    <goal>test-jar</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

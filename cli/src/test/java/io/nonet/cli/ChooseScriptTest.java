@@ -30,7 +30,8 @@ class ChooseScriptTest {
                 many/*   T*IT
                 core/*   *
                 """);
-        scripts.script("pom.xml", "<clusterTests>T0IT, Other</clusterTests>\n<lanes>2</lanes>\n");
+        scripts.script("pom.xml", "<clusterTests>T0IT, Other</clusterTests>\n");
+        scripts.script("cluster-tests/lanes", "#!/bin/sh\necho 2\n");
         scripts.script(
                 "cluster-tests/durations.tsv",
                 IntStream.range(0, 12)

@@ -33,15 +33,19 @@ record DropletLife(TestingCommands nonet, String name) {
         assertThat(nonet.run(SHORT, up).exit()).as("without --yes").isEqualTo(ExitCode.USAGE);
         TestingCommands.Ended launched = nonet.run(SET_UP, up + " --yes");
         assertThat(launched.exit()).as(launched.text()).isEqualTo(ExitCode.OK);
-        assertThat(launched.text()).contains(" an hour", "consul-0: machine up", "Cluster " + name + " is ready");
+        assertThat(launched.text()).contains(" an hour", "-0: machine up", "Cluster " + name + " is ready");
         assertThat(filesOfOthersEyes()).as("files that others may read").isEmpty();
         assertThat(launched.text()).doesNotContain(nonet.token());
         assertThat(filesWith(nonet.token())).as("files with the token").isEmpty();
         return launched;
     }
 
-    void isSeen() throws IOException {
+    void isReady() {
         assertThat(nonet.run(SHORT, "status --name " + name).text()).contains("Cluster " + name + " is ready");
+    }
+
+    void isSeen() throws IOException {
+        isReady();
         TestingCommands.Ended members = nonet.run(SHORT, "exec --name " + name + " consul-0 -- consul members");
         assertThat(members.text().lines().filter(line -> line.contains(" alive ")))
                 .as(members.text())
@@ -111,12 +115,16 @@ record DropletLife(TestingCommands nonet, String name) {
         }
     }
 
-    void isBrokenAndMended() {
-        TestingCommands.Ended down = nonet.run(SHORT, "kill --name " + name + " nomad-client-0 machine");
+    void losesPower(String node) {
+        TestingCommands.Ended down = nonet.run(SHORT, "kill --name " + name + " " + node + " machine");
         assertThat(down.text()).contains("the machine is down, no answer");
         assertThat(nonet.run(SHORT, "status --name " + name))
                 .matches(ended -> ended.exit() == ExitCode.FAILED)
-                .matches(ended -> ended.text().contains("The machine of nomad-client-0 is down or gone."));
+                .matches(ended -> ended.text().contains("The machine of " + node + " is down or gone."));
+    }
+
+    void isBrokenAndMended() {
+        losesPower("nomad-client-0");
         assertThat(nonet.run(POWER, "heal --wait --name " + name).text())
                 .contains("healed: 1 fault", "ready again after");
     }

@@ -1,6 +1,7 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nonet.cli.command.ExitCode;
 import java.io.IOException;
@@ -45,14 +46,16 @@ class LauncherScriptTest {
     @BeforeEach
     void makeTheFolder() throws IOException {
         scripts = ScriptFolder.ofUser(folder);
-        for (String own : List.of("nonet", "images/host.sh")) {
+        for (String own : List.of("nonet", "images/host.sh", "cluster-tests/prepare", "cluster-tests/lanes")) {
             scripts.copy(own);
         }
         for (String source :
                 List.of("topology", "harness-core", "chaos", "reports", "cloud-adapter-do", "scenarios", "cli")) {
             Files.createDirectory(folder.resolve(source));
         }
-        Files.createFile(folder.resolve("pom.xml"));
+        scripts.real("sed");
+        scripts.script("pom.xml", "<clusterTests>FirstIT</clusterTests>\n");
+        scripts.script("cli/src/FirstIT.java", "    void one() {");
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n");
         scripts.standIn("docker", "echo engine >>\"$CALLS\"\n");
         scripts.script("scenarios/test-envoy", "#!/bin/sh\n");
@@ -162,15 +165,19 @@ class LauncherScriptTest {
     void verifyNeedsDockerAndImage() throws Exception {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify -Planes");
+        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify");
     }
 
     @Test
     void verifyAllNeedsAllImages() throws Exception {
         scripts.standIn("ssh", "");
         assertThat(nonet("verify", "--all", "-DskipChecks")).isZero();
-        assertThat(scripts.calls())
-                .containsExactly("image --check --all", "images of tests", "mvn -B verify -Planes -Pall -DskipChecks");
+        assertThat(scripts.calls()).endsWith("mvn -B verify -Pall -DskipChecks");
+
+        scripts.forgetCalls();
+        assertThat(scripts.run(Map.of(), "cluster-tests/prepare", "*Scenario, *IT", "true"))
+                .isZero();
+        assertThat(scripts.calls()).containsExactly("image --check --all", "images of tests");
     }
 
     @Test
@@ -194,12 +201,22 @@ class LauncherScriptTest {
         assertThat(scripts.calls()).endsWith("java status");
     }
 
-    /** With lanes these modules would run no test on containers, and the build would pass. */
     @Test
-    void verifyOfSomeModulesLetsThemRunTheirOwnTests() throws Exception {
-        scripts.standIn("ssh", "");
-        assertThat(nonet("verify", "-pl", "scenarios", "-am")).isZero();
-        assertThat(scripts.calls()).endsWith("mvn -B verify -pl scenarios -am");
+    void verifyWithoutDockerNamesTheCommandForTheRest() throws Exception {
+        scripts.script("images/build", "#!/bin/sh\nexit 1\n");
+        Files.delete(folder.resolve("bin/docker"));
+        assertThat(nonet("verify")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).containsOnlyOnce("./mvnw verify -DskipScenarios");
+        assertThat(scripts.calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8, 1", "2, 2, 2", "12, 3, 3", "64, 64, 4", "2, 0, 2"})
+    void theLanesFollowTheProcessors(int ofHost, int ofDocker, String lanes) throws Exception {
+        scripts.standIn("nproc", "echo " + ofHost);
+        scripts.standIn("docker", "echo " + ofDocker);
+        assertThat(scripts.run(Map.of(), "cluster-tests/lanes")).isZero();
+        assertThat(scripts.said().strip()).isEqualTo(lanes);
     }
 
     @Test
@@ -313,7 +330,53 @@ class LauncherScriptTest {
     void buildsTheImageOnceDockerAnswers() throws Exception {
         scripts.script("images/build", "#!/bin/sh\necho \"image $*\" >>\"$CALLS\"\n[ \"$1\" != --check ]\n");
         assertThat(nonet("up")).isZero();
-        assertThat(scripts.calls()).startsWith("image --check", "engine", "image ");
+        assertThat(scripts.calls()).startsWith("image --check", "engine").contains("image ");
+    }
+
+    /** Each of the two builds ends only once the other has begun. */
+    @Test
+    @Timeout(60)
+    void buildsTheProgramBesideTheImage() throws Exception {
+        scripts.script("images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven"));
+        scripts.standIn("mvn", meeting("maven", "image") + MAVEN);
+        assertThat(nonet("up")).as(scripts.said()).isZero();
+        assertThat(scripts.calls())
+                .endsWith("java up")
+                .filteredOn(call -> call.startsWith("mvn "))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exit 3, 3", "kill -INT 0, 130"})
+    @Timeout(60)
+    void mavenEndsWithTheBuildOfTheImage(String end, int exitCode) throws Exception {
+        scripts.script("images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven") + end);
+        scripts.standIn("mvn", "trap 'touch ~/ended; exit 1' TERM\n" + meeting("maven", "nobody"));
+        assertThat(nonet("up")).isEqualTo(exitCode);
+        await("the end of Maven")
+                .untilAsserted(() -> assertThat(folder.resolve("ended")).exists());
+    }
+
+    @Test
+    void aFailureOfMavenBesideTheImageIsToldLast() throws Exception {
+        scripts.script(
+                "images/build", "#!/bin/bash\n[ $# = 0 ] || exit 1\n" + meeting("image", "maven") + "echo built");
+        scripts.standIn("mvn", "touch ~/maven; exit 1\n");
+        assertThat(nonet("up")).isEqualTo(ExitCode.UNUSABLE);
+        assertThat(scripts.said()).containsSubsequence("built", "What to do");
+    }
+
+    private static String meeting(String own, String other) {
+        return "touch ~/%s; until [ -e ~/%s ]; do [ $SECONDS -lt 50 ] || exit 9; sleep 0.05; done\n"
+                .formatted(own, other);
+    }
+
+    /** The exit code 124 is that of a missed time limit. */
+    @Test
+    void asksASlowDockerAgain() throws Exception {
+        scripts.script("images/build", "#!/bin/sh\n[ \"$1\" != --check ]\n");
+        scripts.standIn("docker", "[ -e ~/asked ] || { touch ~/asked; exit 124; }\n");
+        assertThat(nonet("up")).as(scripts.said()).isZero();
     }
 
     @ParameterizedTest

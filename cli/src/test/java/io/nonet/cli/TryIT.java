@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code nonet try} as the README has it: a server in an image, and no option but that for JSON. */
+/** {@code nonet try} as users run it: a server in an image, and no option but that for JSON. */
 @Tag("alone")
 class TryIT {
     @TempDir

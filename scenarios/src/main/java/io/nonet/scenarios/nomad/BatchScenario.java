@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Batch jobs of every type without faults: each unit of work runs exactly once, or as often as the job file says. Units are counted by the
  * marks that they write to Consul, not by Nomad's reports.
  */
-@NonetTest(config = "/topologies/three-clients.yaml", moreServers = true)
+@NonetTest
 @Needs(usualClients = true, consul = true)
 @Scenario(name = "batch", summary = "Every kind of batch job runs as often as its job file says.", typicalSeconds = 50)
 public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
