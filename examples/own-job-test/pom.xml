@@ -22,6 +22,13 @@
             <version>0.1.0-SNAPSHOT</version>
             <scope>test</scope>
         </dependency>
+        <!-- For @Testcontainers and @Container. Tests with @NonetTest do not need it. -->
+        <dependency>
+            <groupId>org.testcontainers</groupId>
+            <artifactId>testcontainers-junit-jupiter</artifactId>
+            <version>2.0.5</version>
+            <scope>test</scope>
+        </dependency>
         <!-- Prints Nonet's messages about a failed test: the command that repeats it, and where to find its evidence. -->
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Commands, options, scenarios and pages that README and docs name must exist. */
@@ -66,6 +68,15 @@ class DocumentationTest {
         }
         assertThat(unknown).isEmpty();
         assertThat(seen).isGreaterThan(100);
+    }
+
+    /** The example project runs them. */
+    @ParameterizedTest
+    @CsvSource({"README.md, ElectionTest", "docs/library.md, ShopTest", "docs/library.md, IsolatedLeaderTest"})
+    void wholeTestsAreThoseOfTheExampleProject(String page, String test) throws IOException {
+        String source = Files.readString(
+                ROOT.resolve("examples/own-job-test/src/test/java/com/example/shop/" + test + ".java"));
+        assertThat(Files.readString(ROOT.resolve(page))).contains(source.substring(source.indexOf("import ")));
     }
 
     @Test

@@ -31,7 +31,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.platform.commons.JUnitException;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
@@ -103,6 +106,7 @@ record ScenarioRunner(
                 Optional.ofNullable(topologies.get(scenario.name()))
                         .ifPresent(topology -> request.filters(fitting(scenario, topology, progress)));
                 progress.scenario = scenario.name();
+                progress.say(introduction(scenario));
                 launcher.execute(request.build(), progress);
                 if (progress.outcomes().exitCode() == ExitCode.USAGE) {
                     // The input is wrong for the remaining runs, too.
@@ -110,6 +114,12 @@ record ScenarioRunner(
                 }
             }
         }
+    }
+
+    private String introduction(ScenarioDescription scenario) {
+        Topology topology = topologies.getOrDefault(scenario.name(), scenario.topology());
+        return "Scenario " + scenario.name() + " runs on "
+                + HumanText.count(topology.nodes().size(), "node") + " with mutual TLS, linked through Toxiproxy.";
     }
 
     /** Leaves out the tests that need more than the topology has, such as those of Consul where there is none, and says so. */
@@ -152,8 +162,14 @@ record ScenarioRunner(
             // JUnit reports the start of a test too late: only when its constructor has received a cluster.
             started = clock.instant();
             folder = Optional.of(run);
-            // Turns theLeaderIsKilled into "the leader is killed".
-            String sentence = method.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
+            String sentence =
+                    AnnotationSupport.findAnnotatedMethods(test, DisplayName.class, HierarchyTraversalMode.TOP_DOWN)
+                            .stream()
+                            .filter(named -> named.getName().equals(method))
+                            .map(named -> named.getAnnotation(DisplayName.class).value())
+                            .findFirst()
+                            // Turns theLeaderIsKilled into "the leader is killed".
+                            .orElseGet(() -> method.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
             say(test.getSimpleName() + ": " + sentence + " (seed " + seed + ")");
             return lines;
         }

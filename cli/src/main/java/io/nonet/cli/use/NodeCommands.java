@@ -83,7 +83,7 @@ public final class NodeCommands {
                 arity = "0..1",
                 paramLabel = "SERVICE",
                 description =
-                        "One of link, consul, nomad, dockerd, dns and plain-api. Default: all that the node runs.")
+                        "One of link, consul, nomad, vault, dockerd, dns and plain-api. Default: all that the node runs.")
         private @Nullable String service;
 
         @Option(

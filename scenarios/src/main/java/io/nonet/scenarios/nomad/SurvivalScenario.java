@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @NonetTest
 @Scenario(
         name = "survival",
-        summary = "Tells which faults your job survives and what to fix (nonet try FILE).",
+        summary = "A sample job survives the disturbances of nonet try, which takes yours.",
         typicalSeconds = 240)
 public record SurvivalScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
     @Test
