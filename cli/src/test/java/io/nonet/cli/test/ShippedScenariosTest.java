@@ -36,7 +36,7 @@ class ShippedScenariosTest {
         assertThat(String.join("\n", lines))
                 .containsPattern("\nleader-election +\\d+ s +9 nodes +[A-Z]")
                 .containsPattern("\nbridge +\\d+ s +5\\+5 servers +[A-Z]")
-                .containsPattern("\nbatch +\\d+ s +1\\+1 servers +.*\n +3 clients")
+                .containsPattern("\nbatch-under-fault +\\d+ s +1\\+1 servers +.*\n +3 clients")
                 .containsPattern("\nrolling-upgrade +\\d+ s +9 nodes +.*\n +Consul 1.13.9 +.*\n +Nomad 1.4.3");
         assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(Table.WIDTH));
     }
@@ -63,7 +63,7 @@ class ShippedScenariosTest {
     void nineNodesFitScenariosThatNeedFewerServers() {
         Topology nine = Topology.builder().name("mine").build();
 
-        for (String name : List.of("batch", "batch-under-fault", "disconnected-client")) {
+        for (String name : List.of("batch-under-fault", "disconnected-client")) {
             ScenarioDescription scenario = shipped.named(name).orElseThrow();
             assertThat(scenario.needs()).isEqualTo("1 consul-server, 1 nomad-server, 3 nomad-client; or more servers");
             assertThatCode(() -> scenario.requireFit(nine)).doesNotThrowAnyException();
