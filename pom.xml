@@ -65,7 +65,7 @@
         <maven.build.timestamp.format>yyyyMMdd'T'HHmmss.SSS'Z'</maven.build.timestamp.format>
         <runs.since>${maven.build.timestamp}</runs.since>
         <!-- For the JVMs that run tests. Most of them end before the optimizing compiler pays off: it took 60 % of their processor
-             time. .mvn/jvm.config turns it off for Maven, too, which then compiles with half of the processor time. -->
+             time. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
         <amqp-client.version>5.38.0</amqp-client.version>
