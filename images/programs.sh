@@ -19,7 +19,8 @@ nomad() { # VERSION MODULE
         -tags "ui netgo osusergo" -ldflags "$strip -linkmode external -extldflags -static"
 }
 vault() { # VERSION MODULE
-    program "opt/vault/$1/vault" "$1" hashicorp "$2" github.com/hashicorp/vault 0 -ldflags "$strip"
+    # Go's own defaults: this program is by far the largest, and a build that needs more than the limit mostly collects garbage.
+    GOGC=100 GOMEMLIMIT=off program "opt/vault/$1/vault" "$1" hashicorp "$2" github.com/hashicorp/vault 0 -ldflags "$strip"
 }
 consul_template() {
     program usr/local/bin/consul-template "$CONSUL_TEMPLATE_VERSION" hashicorp \
@@ -189,7 +190,8 @@ list_stale_packages() { GOMAXPROCS=16 go_in_module list -deps -f '{{if .Stale}}{
 # often than it would, up to a limit.
 go_in_module() (
     cd "go/$module" || exit
-    GOFLAGS=-mod=readonly GONOSUMDB=github.com/fabiolb/fabio GOOS=linux GOARCH=$architecture CGO_ENABLED=$cgo GOGC=600 GOMEMLIMIT=2GiB go "$@"
+    GOFLAGS=-mod=readonly GONOSUMDB=github.com/fabiolb/fabio GOOS=linux GOARCH=$architecture CGO_ENABLED=$cgo \
+        GOGC=${GOGC:-600} GOMEMLIMIT=${GOMEMLIMIT:-2GiB} go "$@"
 )
 
 need_go() { # WHAT: the program to build
