@@ -73,8 +73,11 @@
         <awaitility.version>4.3.0</awaitility.version>
         <archunit.version>1.5.0</archunit.version>
         <bouncycastle.version>1.87</bouncycastle.version>
-        <commons-compress.version>1.28.0</commons-compress.version>
+        <!-- The version that Testcontainers brings. Later ones need a newer commons-lang3 than Spring Boot 3.3 has. Nonet uses only tar. -->
+        <commons-compress.version>1.24.0</commons-compress.version>
         <docker-java.version>3.7.1</docker-java.version>
+        <!-- The user's Testcontainers chooses docker-java's API, and a core does not load with an older API. This is that of 1.19. -->
+        <docker-java-core.version>3.3.6</docker-java-core.version>
         <edn-java.version>0.7.1</edn-java.version>
         <error-prone.version>2.42.0</error-prone.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -222,7 +225,7 @@
             <dependency>
                 <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-core</artifactId>
-                <version>${docker-java.version}</version>
+                <version>${docker-java-core.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.github.docker-java</groupId>

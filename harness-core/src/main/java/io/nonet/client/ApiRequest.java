@@ -54,7 +54,7 @@ public final class ApiRequest {
         this.method = method;
         this.url = url;
         this.respondent = respondent;
-        this.body = method.equals("PUT") || method.equals("POST") ? RequestBody.EMPTY : null;
+        this.body = method.equals("PUT") || method.equals("POST") ? RequestBody.create(new byte[0], null) : null;
     }
 
     /** Adds {@code name=value} to the query. */

@@ -65,7 +65,7 @@ public final class HttpApi {
      */
     public static HttpApi at(Supplier<URI> base, MutualTls tls) {
         return new HttpApi(
-                base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.EMPTY);
+                base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.of());
     }
 
     private static HttpUrl root(URI base) {

@@ -1,8 +1,8 @@
 package io.nonet.client;
 
+import io.nonet.client.internal.OkHttpClients;
 import io.nonet.topology.pki.Identity;
 import java.io.ByteArrayInputStream;
-import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -74,12 +74,6 @@ public final class MutualTls {
                         // One call per connection: a cut connection fails only one call, and no reader thread is
                         // needed.
                         .protocols(List.of(Protocol.HTTP_1_1))
-                        // The harness reports what happened to each call; nothing is retried, redirected or sent
-                        // elsewhere.
-                        .retryOnConnectionFailure(false)
-                        .followRedirects(false)
-                        .fastFallback(false)
-                        .proxy(Proxy.NO_PROXY)
                         // Each call sets a limit for the whole call instead.
                         .connectTimeout(Duration.ZERO)
                         .readTimeout(Duration.ZERO)
@@ -119,7 +113,7 @@ public final class MutualTls {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {presenting(() -> credentials.own)}, new TrustManager[] {credentials}, null);
-            return new OkHttpClient.Builder().sslSocketFactory(context.getSocketFactory(), credentials);
+            return OkHttpClients.oneAttempt().sslSocketFactory(context.getSocketFactory(), credentials);
         } catch (GeneralSecurityException failure) {
             throw new IllegalArgumentException("Java can't use these certificates for TLS", failure);
         }

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -195,8 +196,7 @@ public record ClusterDirectory(Path path) {
 
     List<RecordedFault> readFaults() {
         try {
-            return JSON.readTree(Files.readAllBytes(faults()))
-                    .valueStream()
+            return valuesOf(JSON.readTree(Files.readAllBytes(faults())))
                     .map(RecordedFault::of)
                     .toList();
         } catch (NoSuchFileException e) {
@@ -216,8 +216,7 @@ public record ClusterDirectory(Path path) {
 
     List<UnfinishedOperation> readUnfinished() {
         try {
-            return JSON.readTree(readIfPresent(unfinished()).orElse("[]"))
-                    .valueStream()
+            return valuesOf(JSON.readTree(readIfPresent(unfinished()).orElse("[]")))
                     .map(one -> new UnfinishedOperation(
                             texts(one.path("arguments")),
                             texts(one.path("subjects")),
@@ -233,7 +232,7 @@ public record ClusterDirectory(Path path) {
     }
 
     private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
+        return valuesOf(list).map(JsonNode::asText).toList();
     }
 
     void writeUnfinished(List<UnfinishedOperation> operations) {

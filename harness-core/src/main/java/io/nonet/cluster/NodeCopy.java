@@ -163,7 +163,7 @@ public final class NodeCopy {
         Path root = target.toAbsolutePath().normalize();
         TarArchiveInputStream tar = new TarArchiveInputStream(archive, UTF_8.name());
         Path first = null;
-        for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
             Path name = Path.of("/", entry.getName()).normalize();
             first = first == null ? name : first;
             Path path = root.resolve(first.relativize(name)).normalize();

@@ -1,5 +1,7 @@
 package io.nonet.cluster;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.topology.NodeSpec;
 import java.util.List;
@@ -29,8 +31,7 @@ record RecordedFault(String id, String type, String node, String service, boolea
         if (!links.at("/effect/type").asText().equals("drop")) {
             return Set.of();
         }
-        return links.at("/partition/ways")
-                .valueStream()
+        return valuesOf(links.at("/partition/ways"))
                 .map(way -> List.of(way.path("from").asText(), way.path("to").asText()))
                 .collect(Collectors.toUnmodifiableSet());
     }

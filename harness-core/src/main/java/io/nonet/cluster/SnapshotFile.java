@@ -65,7 +65,7 @@ record SnapshotFile(
                 InputStream plain = unzipped(path, file)) {
             try {
                 TarArchiveInputStream tar = new TarArchiveInputStream(plain);
-                for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
                     if (entry.getName().equals("SHA256SUMS")) {
                         listed = new String(tar.readNBytes(CHUNK), ISO_8859_1);
                     } else {

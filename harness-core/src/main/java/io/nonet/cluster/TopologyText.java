@@ -1,5 +1,7 @@
 package io.nonet.cluster;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,15 +101,17 @@ public final class TopologyText {
                 name,
                 list(json, "runs", String[].class),
                 new ClientSettings(
-                        json.optional("datacenter").map(JsonNode::asText),
-                        json.optional("class").map(JsonNode::asText),
-                        json.optional("pool").map(JsonNode::asText),
+                        Optional.ofNullable(json.get("datacenter")).map(JsonNode::asText),
+                        Optional.ofNullable(json.get("class")).map(JsonNode::asText),
+                        Optional.ofNullable(json.get("pool")).map(JsonNode::asText),
                         JSON.convertValue(json.required("meta"), new TypeReference<Map<String, String>>() {}),
                         Set.copyOf(list(json, "drivers", Driver[].class)),
                         list(json, "host-volumes", HostVolume[].class),
                         list(json, "host-networks", String[].class),
-                        json.optional("cpu").stream().mapToInt(JsonNode::asInt).findFirst(),
-                        json.optional("memory").stream()
+                        Optional.ofNullable(json.get("cpu")).stream()
+                                .mapToInt(JsonNode::asInt)
+                                .findFirst(),
+                        Optional.ofNullable(json.get("memory")).stream()
                                 .mapToInt(JsonNode::asInt)
                                 .findFirst(),
                         json.path("privileged").asBoolean(),
@@ -130,7 +134,7 @@ public final class TopologyText {
                     label.path("datacenter").asText(),
                     label.path("region").asText(),
                     Optional.of(Subnet.parse(label.path("subnet").asText())),
-                    label.path("nodes").valueStream().map(TopologyText::node).toList(),
+                    valuesOf(label.path("nodes")).map(TopologyText::node).toList(),
                     new Versions(
                             label.path("consul").asText(), label.path("nomad").asText()),
                     label.path("raft-multiplier").asInt(),
@@ -145,10 +149,9 @@ public final class TopologyText {
                     label.has("vault"),
                     label.path("vault").asText(Versions.DEFAULT_VAULT),
                     label.path("client-disks").asBoolean(),
-                    label.path("earlier-nodes")
-                            .valueStream()
+                    valuesOf(label.path("earlier-nodes"))
                             .map(nodes ->
-                                    nodes.valueStream().map(TopologyText::node).toList())
+                                    valuesOf(nodes).map(TopologyText::node).toList())
                             .toList()));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();

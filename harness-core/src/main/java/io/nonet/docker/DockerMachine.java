@@ -180,7 +180,7 @@ record DockerMachine(
         // The engine returns the file in a tar archive.
         try (var tar = new TarArchiveInputStream(
                 docker.copyArchiveFromContainerCmd(id, path).exec())) {
-            tar.getNextEntry();
+            tar.getNextTarEntry();
             List<String> all = new String(tar.readAllBytes(), UTF_8).lines().toList();
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
         } catch (NotFoundException e) {

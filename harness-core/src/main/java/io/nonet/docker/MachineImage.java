@@ -156,7 +156,7 @@ final class MachineImage {
                         docker.copyArchiveFromContainerCmd(container.id(), path).exec();
                 UnfinishedFile part = UnfinishedFile.in(requireNonNull(target.getParent(), "target's folder"))) {
             TarArchiveInputStream tar = new TarArchiveInputStream(archive);
-            if (tar.getNextEntry() == null) {
+            if (tar.getNextTarEntry() == null) {
                 throw new IOException("the archive is empty");
             }
             Files.copy(tar, part.path(), StandardCopyOption.REPLACE_EXISTING);

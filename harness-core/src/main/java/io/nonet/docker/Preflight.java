@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks before a launch that the engine and its host have what a cluster needs. Checks the kernel, capabilities and disk space by
@@ -148,10 +149,15 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
                 .filter(nomad -> Release.of(Agent.NOMAD, nomad).losesDevicesOnCgroup2())
                 .toList();
         // Most clusters are not affected, so this rarely calls the engine.
-        return !affected.isEmpty() && "2".equals(info().getCGroupVersion())
+        return !affected.isEmpty() && "2".equals(cgroupVersion(info()))
                 ? List.of("On hosts with cgroup v2, as here, Nomad " + String.join(" and ", affected) + " "
                         + VersionFacts.LOSES_DEVICES.behaviour() + "; fixed in 1.4.11, 1.5.7 and 1.6.0.")
                 : List.of();
+    }
+
+    /** The docker-java of Testcontainers 1.19 has no method for it. */
+    private static @Nullable String cgroupVersion(Info engine) {
+        return (String) engine.getRawValues().get("CgroupVersion");
     }
 
     private Info info() {
@@ -243,7 +249,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** Checks the cgroup controllers, with which Nomad and Docker limit their tasks. The engine reports which ones the kernel has. */
     private static Requirement controlGroups(Info engine, boolean hasClients) {
         String subject = "cgroups";
-        String version = engine.getCGroupVersion();
+        String version = cgroupVersion(engine);
         if (version == null) {
             return Requirement.missing(
                     subject,

@@ -224,7 +224,7 @@ public final class SideContainer implements AutoCloseable {
     public String read(String path) {
         try (var archive = new TarArchiveInputStream(
                 docker.copyArchiveFromContainerCmd(id, path).exec())) {
-            archive.getNextEntry();
+            archive.getNextTarEntry();
             return new String(archive.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | DockerException e) {
             throw failed(name, "cannot read " + path + ": " + e.getMessage(), e);

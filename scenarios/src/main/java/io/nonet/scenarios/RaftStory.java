@@ -198,7 +198,8 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
                     "the minority stood for election",
                     await("two elections of " + listed(minority), SOON),
                     () -> assertThat(minority)
-                            .anyMatch(server -> log(server).holdsPreVotes(term).isPresent(), "twice a candidate"));
+                            .as("twice a candidate")
+                            .anyMatch(server -> log(server).holdsPreVotes(term).isPresent()));
             checkNothingAcknowledged(minority);
             awaitWrites("by the majority", traffic, now());
             checkSameLeader(leader, term, majority);

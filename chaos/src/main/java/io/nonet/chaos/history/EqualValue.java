@@ -1,5 +1,6 @@
 package io.nonet.chaos.history;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,10 +18,10 @@ public final class EqualValue {
             return value.decimalValue().stripTrailingZeros();
         }
         if (value instanceof ObjectNode) {
-            return value.propertyStream().collect(toMap(Map.Entry::getKey, field -> of(field.getValue())));
+            return value.properties().stream().collect(toMap(Map.Entry::getKey, field -> of(field.getValue())));
         }
         if (value instanceof ArrayNode) {
-            return value.valueStream().map(EqualValue::of).toList();
+            return valuesOf(value).map(EqualValue::of).toList();
         }
         return value;
     }

@@ -1,5 +1,6 @@
 package io.nonet.chaos.history;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
 import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -142,7 +143,7 @@ final class HistoryFile {
         Map<String, JsonNode> byKey = new HashMap<>();
         // An object has the values by key, unless the operations have no keys.
         if (!known.isEmpty() && initial instanceof ObjectNode object) {
-            object.forEachEntry(byKey::put);
+            forEachField(object, byKey::put);
             initial = NullNode.getInstance();
         }
         byKey.keySet().stream()

@@ -1,5 +1,7 @@
 package io.nonet.client.consul;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.ApiAnswer;
@@ -55,8 +57,7 @@ public final class Catalog {
     private static Map<String, List<String>> services(ApiAnswer answer) {
         // Not mapOf, which would leave out a service whose tags are null.
         return answer.as(ObjectNode.class).properties().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, service -> service.getValue()
-                        .valueStream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, service -> valuesOf(service.getValue())
                         .map(JsonNode::asText)
                         .toList()));
     }

@@ -59,7 +59,7 @@ public final class ConsulAgent {
             @Override
             public Set<String> keys() {
                 return api.get("/v1/operator/keyring").send().listOf(JsonNode.class).stream()
-                        .flatMap(pool -> pool.path("Keys").propertyStream())
+                        .flatMap(pool -> pool.path("Keys").properties().stream())
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toUnmodifiableSet());
             }

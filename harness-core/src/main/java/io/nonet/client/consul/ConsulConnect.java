@@ -1,5 +1,7 @@
 package io.nonet.client.consul;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.HttpApi;
@@ -37,7 +39,7 @@ public final class ConsulConnect {
     /** Whether an intention decides about the calls of one service to another by their paths, methods or headers. */
     public boolean hasPermissions(String source, String destination) {
         return api.get("/v1/config/service-intentions/{service}", destination).find(JsonNode.class).stream()
-                .flatMap(entry -> entry.path("Sources").valueStream())
+                .flatMap(entry -> valuesOf(entry.path("Sources")))
                 .filter(one -> List.of(source, "*").contains(one.path("Name").asText()))
                 .findFirst()
                 .filter(one -> !one.path("Permissions").isEmpty())

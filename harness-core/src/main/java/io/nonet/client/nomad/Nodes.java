@@ -1,5 +1,7 @@
 package io.nonet.client.nomad;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.HttpApi;
 import io.nonet.client.Json;
@@ -50,8 +52,10 @@ public final class Nodes {
     /** The paths of the host volumes that a node offers, by their names; empty if Nomad does not know the node. */
     public Map<String, String> hostVolumes(String id) {
         Map<String, String> paths = new TreeMap<>();
-        api.get("/v1/node/{node}", id).find(ObjectNode.class).ifPresent(node -> node.path("HostVolumes")
-                .forEachEntry(
+        api.get("/v1/node/{node}", id)
+                .find(ObjectNode.class)
+                .ifPresent(node -> forEachField(
+                        node.path("HostVolumes"),
                         (name, volume) -> paths.put(name, volume.path("Path").asText())));
         return paths;
     }

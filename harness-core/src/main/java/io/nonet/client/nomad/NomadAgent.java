@@ -84,10 +84,7 @@ public final class NomadAgent {
         return new GossipKeyring() {
             @Override
             public Set<String> keys() {
-                return api.get("/v1/agent/keyring/list")
-                        .send()
-                        .field("Keys")
-                        .propertyStream()
+                return api.get("/v1/agent/keyring/list").send().field("Keys").properties().stream()
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toUnmodifiableSet());
             }

@@ -1,5 +1,7 @@
 package io.nonet.client.nomad;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.HttpApi;
 import java.util.List;
@@ -37,7 +39,7 @@ public final class Services {
     /** The tags of the instances of a service. */
     public List<String> tags(String service) {
         return api.get("/v1/service/{service}", service).send().listOf(JsonNode.class).stream()
-                .flatMap(one -> one.path("Tags").valueStream())
+                .flatMap(one -> valuesOf(one.path("Tags")))
                 .map(JsonNode::asText)
                 .distinct()
                 .toList();

@@ -1,5 +1,8 @@
 package io.nonet.client.vault;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ApiAnswer;
 import io.nonet.client.ApiRequest;
@@ -75,7 +78,7 @@ public final class VaultClient {
     /** The names below a path. */
     public List<String> list(String path) {
         return data(api.get(PATH, path).query("list", "true")).stream()
-                .flatMap(data -> data.path("keys").valueStream())
+                .flatMap(data -> valuesOf(data.path("keys")))
                 .map(JsonNode::asText)
                 .toList();
     }
@@ -106,10 +109,9 @@ public final class VaultClient {
 
     private Map<String, JsonNode> table(String path) {
         Map<String, JsonNode> table = new TreeMap<>();
-        api.get(PATH, path)
-                .send()
-                .field("data")
-                .forEachEntry((name, entry) -> table.put(name.replaceFirst("/$", ""), entry));
+        forEachField(
+                api.get(PATH, path).send().field("data"),
+                (name, entry) -> table.put(name.replaceFirst("/$", ""), entry));
         return table;
     }
 

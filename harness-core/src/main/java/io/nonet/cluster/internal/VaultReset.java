@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.vault.VaultClient;
 import java.util.Collection;
@@ -44,8 +46,8 @@ public record VaultReset(VaultClient vault) {
     }
 
     private static List<String> added(Collection<String> now, Optional<JsonNode> start, String kind, String... usual) {
-        List<String> kept = start.map(all ->
-                        all.path(kind).valueStream().map(JsonNode::asText).toList())
+        List<String> kept = start.map(
+                        all -> valuesOf(all.path(kind)).map(JsonNode::asText).toList())
                 .orElse(List.of(usual));
         return now.stream().filter(name -> !kept.contains(name)).toList();
     }

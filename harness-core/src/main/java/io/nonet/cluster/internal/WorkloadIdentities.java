@@ -1,5 +1,7 @@
 package io.nonet.cluster.internal;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.Json;
 import io.nonet.client.vault.VaultClient;
@@ -46,8 +48,7 @@ public record WorkloadIdentities(VaultClient vault) {
     /** Whether Vault accepts all of these keys. */
     public boolean trusts(JsonNode keys) {
         return vault.read(METHOD + "/config")
-                .filter(config -> config.path("jwt_validation_pubkeys")
-                        .valueStream()
+                .filter(config -> valuesOf(config.path("jwt_validation_pubkeys"))
                         .map(pem -> pem.asText().strip())
                         .collect(Collectors.toSet())
                         .containsAll(pems(keys)))
@@ -92,13 +93,13 @@ public record WorkloadIdentities(VaultClient vault) {
     }
 
     private static List<String> union(JsonNode old, Stream<String> more) {
-        return Stream.concat(old.valueStream().map(JsonNode::asText), more)
+        return Stream.concat(valuesOf(old).map(JsonNode::asText), more)
                 .distinct()
                 .toList();
     }
 
     private static List<String> pems(JsonNode keys) {
-        return keys.valueStream()
+        return valuesOf(keys)
                 .filter(key -> key.path("kty").asText().matches("RSA|OKP"))
                 .map(key -> "-----BEGIN PUBLIC KEY-----\n"
                         + Base64.getMimeEncoder().encodeToString(encoded(key)) + "\n-----END PUBLIC KEY-----")

@@ -1,5 +1,6 @@
 package io.nonet.docker.internal;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -116,7 +117,7 @@ public final class HostImages implements AutoCloseable {
                 json.path("Architecture").asText(""),
                 json.path("Size").asLong(),
                 name,
-                json.path("RepoDigests").valueStream().map(JsonNode::asText).toList());
+                valuesOf(json.path("RepoDigests")).map(JsonNode::asText).toList());
     }
 
     /** Only containerd's image store has several platforms under one name. Engines that cannot choose ignore this. */

@@ -112,8 +112,7 @@ public final class RegistryLogins {
     }
 
     private Optional<JsonNode> entry(JsonNode byRegistry) {
-        return Optional.ofNullable(byRegistry.get(server(registry))).or(() -> byRegistry
-                .propertyStream()
+        return Optional.ofNullable(byRegistry.get(server(registry))).or(() -> byRegistry.properties().stream()
                 .filter(entry -> ImageName.hostOf(entry.getKey()).equals(registry))
                 .map(Map.Entry::getValue)
                 .findFirst());

@@ -1,5 +1,7 @@
 package io.nonet.scenarios.workload;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
@@ -88,14 +90,15 @@ final class ValuesFile {
             return byPath(values);
         }
         Map<String, Map<String, String>> secrets = new LinkedHashMap<>();
-        json(file, text).forEachEntry((path, keys) -> {
-            if (!keys.isObject() || !Engines.isPath(path) || keys.valueStream().anyMatch(JsonNode::isContainerNode)) {
+        forEachField(json(file, text), (path, keys) -> {
+            if (!keys.isObject() || !Engines.isPath(path) || valuesOf(keys).anyMatch(JsonNode::isContainerNode)) {
                 throw new JobFileException(file
                         + ": expected paths with their keys and texts, such as {\"kv/shop/db\": {\"password\": \"…\"}}, found something else at "
                         + path + "; nested values need --vault-setup");
             }
-            secrets.put(path, keys.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, key -> key.getValue()
-                    .asText())));
+            secrets.put(
+                    path, keys.properties().stream().collect(Collectors.toMap(Map.Entry::getKey, key -> key.getValue()
+                            .asText())));
         });
         return secrets;
     }

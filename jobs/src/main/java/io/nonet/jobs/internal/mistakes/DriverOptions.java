@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.mistakes;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.template.TemplateData;
 import java.util.ArrayList;
@@ -146,7 +148,7 @@ record DriverOptions(Map<String, Type> types, List<String> required, boolean isC
         if (block.isArray()) {
             block.forEach(each -> check(prefix, each, knowsAllNames, found));
         }
-        block.forEachEntry((option, value) -> {
+        forEachField(block, (option, value) -> {
             String name = prefix + option;
             Type type = types.get(name);
             if (type == null) {

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.model;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.values.Texts;
 import java.time.Duration;
@@ -32,8 +34,7 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
         Block all = block(path);
         Stream<String> keys = all.json.isArray()
                 ? IntStream.range(0, all.json.size()).mapToObj(Integer::toString)
-                : all.json
-                        .propertyStream()
+                : all.json.properties().stream()
                         .map(field -> field.getKey().replace("~", "~0").replace("/", "~1"));
         return keys.map(all::block).filter(Block::exists).toList();
     }
@@ -51,7 +52,7 @@ record Block(JsonNode json, String pointer, Function<String, Origin> origins) {
     /** The fields of an object, as texts. */
     Map<String, String> map(String path) {
         Map<String, String> fields = new LinkedHashMap<>();
-        json.at("/" + path).forEachEntry((name, value) -> fields.put(name, value.asText("")));
+        forEachField(json.at("/" + path), (name, value) -> fields.put(name, value.asText("")));
         return Collections.unmodifiableMap(fields);
     }
 

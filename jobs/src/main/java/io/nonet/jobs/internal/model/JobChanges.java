@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.model;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import java.util.List;
@@ -68,11 +70,11 @@ public final class JobChanges {
     }
 
     private static Stream<String> ofNamed(JsonNode old, JsonNode next, String kind) {
-        BiFunction<JsonNode, String, JsonNode> find = (list, name) -> list.valueStream()
+        BiFunction<JsonNode, String, JsonNode> find = (list, name) -> valuesOf(list)
                 .filter(block -> block.path("Name").asText().equals(name))
                 .findFirst()
                 .orElse(list.path(-1));
-        return Stream.concat(next.valueStream(), old.valueStream())
+        return Stream.concat(valuesOf(next), valuesOf(old))
                 .map(block -> block.path("Name").asText())
                 .distinct()
                 .flatMap(name -> {
@@ -85,7 +87,7 @@ public final class JobChanges {
     }
 
     private static Stream<String> changedFields(JsonNode old, JsonNode next) {
-        return Stream.concat(next.propertyStream(), old.propertyStream())
+        return Stream.concat(next.properties().stream(), old.properties().stream())
                 .map(Map.Entry::getKey)
                 .distinct()
                 .filter(field -> (old.hasNonNull(field) || next.hasNonNull(field))

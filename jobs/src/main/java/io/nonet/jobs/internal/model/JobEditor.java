@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.model;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,7 +38,7 @@ public final class JobEditor {
     /** The block that a field of a block holds, or those in its list; none if it is missing. */
     public List<ObjectNode> in(Origin block, String field) {
         JsonNode value = at(block).path(field);
-        return (value.isArray() ? value.valueStream() : Stream.of(value))
+        return (value.isArray() ? valuesOf(value) : Stream.of(value))
                 .filter(ObjectNode.class::isInstance)
                 .map(ObjectNode.class::cast)
                 .toList();
@@ -50,7 +52,12 @@ public final class JobEditor {
                 .map(block ->
                         json.withArray(JsonPointer.compile(block.pointer()).head()))
                 .toList()
-                .forEach(list -> list.removeIf(unwanted::contains));
+                .forEach(list -> {
+                    List<JsonNode> kept = valuesOf(list)
+                            .filter(block -> !unwanted.contains(block))
+                            .toList();
+                    list.removeAll().addAll(kept);
+                });
     }
 
     /** Replaces the text of a template, if this is another. */

@@ -122,8 +122,7 @@ final class JobReader {
                 block.flag("AutoRevert"),
                 block.time("Stagger"),
                 block.number("Canary"),
-                block.json()
-                        .propertyStream()
+                block.json().properties().stream()
                         .map(Map.Entry::getKey)
                         .filter(field -> !block.text(field).matches("|0|false"))
                         .map(field -> field.replaceAll("(?<=.)(\\p{Lu})", "_$1").toLowerCase(Locale.ROOT))

@@ -1,5 +1,8 @@
 package io.nonet.jobs.internal.model;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.jobs.internal.values.Texts;
@@ -82,10 +85,10 @@ record ServiceReader(String jobId, String jobName, String group) {
         Duration toCritical = cycle.multipliedBy(
                 Math.max(1, check.number("FailuresBeforeCritical").orElse(0)));
         Map<String, List<String>> headers = new TreeMap<>();
-        check.json()
-                .path("Header")
-                .forEachEntry((header, values) -> headers.put(
-                        header, values.valueStream().map(JsonNode::asText).toList()));
+        forEachField(
+                check.json().path("Header"),
+                (header, values) -> headers.put(
+                        header, valuesOf(values).map(JsonNode::asText).toList()));
         return new CheckBlock(
                 check.origin(),
                 // ServiceCheck.Canonicalize in api/services.go of Nomad 1.4.3.

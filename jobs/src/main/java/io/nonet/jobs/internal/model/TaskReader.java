@@ -120,7 +120,7 @@ final class TaskReader {
                         Variables.resolve(auth.text("password"), environment)));
         return new DriverSettings(
                 settings.origin(),
-                settings.json().propertyStream().map(Map.Entry::getKey).toList(),
+                settings.json().properties().stream().map(Map.Entry::getKey).toList(),
                 image,
                 image.map(name -> Variables.resolve(name, environment)),
                 settings.json().hasNonNull("command"),

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.outline;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -146,7 +147,7 @@ public final class BlockLines {
     private void pair(String pointer, JsonNode json, Part part, List<Part> vault) {
         lines.put(pointer, part.line());
         List<Part> nearest = part.named("vault").isEmpty() ? vault : part.named("vault");
-        json.forEachEntry((field, value) -> {
+        forEachField(json, (field, value) -> {
             Map<String, JsonNode> blocks = blocks(pointer, field, value);
             if (!blocks.isEmpty()) {
                 match(name(field), blocks, field.equals("Vault") ? nearest : part.named(name(field)))
@@ -163,7 +164,8 @@ public final class BlockLines {
             IntStream.range(0, value.size())
                     .forEach(i -> blocks.put(pointer.appendIndex(i).toString(), value.get(i)));
         } else if (field.equals("Volumes")) {
-            value.forEachEntry(
+            forEachField(
+                    value,
                     (name, volume) -> blocks.put(pointer.appendProperty(name).toString(), volume));
         } else {
             blocks.put(pointer.toString(), value);

@@ -1,5 +1,7 @@
 package io.nonet.jobs.internal.values;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
 
@@ -9,6 +11,6 @@ public final class Texts {
 
     /** All values that are texts, at any depth. */
     public static Stream<String> in(JsonNode json) {
-        return json.isTextual() ? Stream.of(json.asText()) : json.valueStream().flatMap(Texts::in);
+        return json.isTextual() ? Stream.of(json.asText()) : valuesOf(json).flatMap(Texts::in);
     }
 }

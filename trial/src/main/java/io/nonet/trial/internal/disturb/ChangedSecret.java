@@ -63,7 +63,7 @@ final class ChangedSecret implements Disturber {
                             .anyMatch(
                                     named -> named.has(key) || named.isEmpty() || named.has(TemplateData.PLACEHOLDER)))
                     .toList();
-            content.propertyStream()
+            content.properties().stream()
                     .map(Map.Entry::getKey)
                     .filter(key ->
                             content.path(key).isTextual() && !users.apply(key).isEmpty())

@@ -1,5 +1,8 @@
 package io.nonet.trial.internal.round;
 
+import static io.nonet.client.internal.JsonNodes.forEachField;
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -93,13 +96,13 @@ public final class RoundJson {
     private static JsonNode withTexts(JsonNode json, UnaryOperator<String> change) {
         if (json.isArray()) {
             return MAPPER.createArrayNode()
-                    .addAll(json.valueStream()
+                    .addAll(valuesOf(json)
                             .map(element -> withTexts(element, change))
                             .toList());
         }
         if (json.isObject()) {
             ObjectNode changed = MAPPER.createObjectNode();
-            json.forEachEntry((name, value) -> changed.set(change.apply(name), withTexts(value, change)));
+            forEachField(json, (name, value) -> changed.set(change.apply(name), withTexts(value, change)));
             return changed;
         }
         return json.isTextual() ? TextNode.valueOf(change.apply(json.asText())) : json;

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.consul.Session;
+import io.nonet.client.internal.OkHttpClients;
 import java.io.IOException;
-import java.net.Proxy;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,13 +100,8 @@ final class Etcd implements Protocol {
 
     @Override
     public Session logIn(Wire wire, Login login, Records records) throws IOException, GeneralSecurityException {
-        OkHttpClient.Builder http = new OkHttpClient.Builder()
+        OkHttpClient.Builder http = OkHttpClients.oneAttempt()
                 .socketFactory(new Wire.Sockets())
-                .proxy(Proxy.NO_PROXY)
-                // Otherwise the client connects from another thread.
-                .fastFallback(false)
-                .retryOnConnectionFailure(false)
-                .followRedirects(false)
                 .protocols(List.of(okhttp3.Protocol.HTTP_1_1))
                 .connectTimeout(Duration.ZERO)
                 .readTimeout(Duration.ZERO)

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.store;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -163,7 +164,7 @@ final class JetStream implements Protocol {
             nats.request(API + "DELETE." + witness, "");
             wire.renew();
             List<String> names =
-                    list.path("streams").valueStream().map(JsonNode::asText).toList();
+                    valuesOf(list.path("streams")).map(JsonNode::asText).toList();
             if (!names.contains(witness)) {
                 throw noLeader();
             }

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.store;
 
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -105,7 +107,7 @@ public final class RunningTask {
         addMissing(found.path("variables"), variables);
         for (JsonNode program : found.path("processes")) {
             Set<Integer> ports =
-                    program.path("ports").valueStream().map(JsonNode::asInt).collect(Collectors.toSet());
+                    valuesOf(program.path("ports")).map(JsonNode::asInt).collect(Collectors.toSet());
             programs.add(new Program(program.path("name").asText(), texts(program.path("arguments")), ports));
             addMissing(program.path("variables"), variables);
         }
@@ -139,7 +141,7 @@ public final class RunningTask {
     }
 
     private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
+        return valuesOf(list).map(JsonNode::asText).toList();
     }
 
     /** Unlike {@link Machine#run}, it puts nothing of the output into an error. */

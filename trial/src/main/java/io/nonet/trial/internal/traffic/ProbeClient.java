@@ -3,6 +3,7 @@ package io.nonet.trial.internal.traffic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.client.internal.OkHttpClients;
 import io.nonet.jobs.internal.relay.Dialer;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.scenarios.trial.Balancer;
@@ -14,7 +15,6 @@ import io.nonet.trial.internal.round.ServiceProbe.Call;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.Proxy;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -60,14 +60,10 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
         this.dialer = dialer;
         this.nextTarget = nextTarget;
         this.nanos = nanos;
-        OkHttpClient.Builder builder = new OkHttpClient.Builder()
-                .proxy(Proxy.NO_PROXY)
+        OkHttpClient.Builder builder = OkHttpClients.oneAttempt()
                 .socketFactory(dialer.sockets())
                 .callTimeout(timeout)
-                .readTimeout(timeout)
-                .fastFallback(false)
-                .followRedirects(false)
-                .retryOnConnectionFailure(false);
+                .readTimeout(timeout);
         if (call.tls()) {
             AnyCertificate trust = new AnyCertificate();
             builder.sslSocketFactory(trust.sockets(), trust).hostnameVerifier((host, session) -> true);
