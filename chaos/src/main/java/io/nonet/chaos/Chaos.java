@@ -2,14 +2,17 @@ package io.nonet.chaos;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.LinkControl;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.chaos.link.LinkFault;
 import io.nonet.chaos.link.Partition;
+import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.chaos.link.Way;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Endpoint;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
@@ -18,9 +21,11 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,12 +41,13 @@ import org.awaitility.core.ConditionTimeoutException;
  * Injects faults into a running cluster, and heals them.
  *
  * <pre>{@code
- * Chaos chaos = Chaos.on(cluster);
- * try (Injection cut = chaos.inject(NetworkFault.drop(Partition.isolate(cluster.topology(), "consul-0")))) {
- *     cut.awaitEffect();
- *     // consul-0 is cut off from all other nodes here
+ * try (Injection cut = Chaos.on(cluster).isolate(cluster.leaders().consul())) {
+ *     // the leader is cut off from all other nodes here
  * }
  * }</pre>
+ *
+ * <p>{@link #inject} takes any fault. The methods for the usual ones, such as {@link #isolate}, also {@linkplain Injection#awaitEffect
+ * verify the effect}, and heal a fault that has none. Closing theirs also waits until the agent answers again, unless other faults are active.
  *
  * <p>Faults may overlap; healing one leaves the others in place. Several processes may inject faults into one cluster. Thread-safe.
  */
@@ -102,6 +108,68 @@ public class Chaos {
         });
         injection.record(FaultStage.INJECTED, supported.deed());
         return injection;
+    }
+
+    /** Drops all traffic between a node's agents and the other nodes. Your tests still reach the agents, and requests their tasks. */
+    public Injection isolate(NodeSpec node) {
+        return injectAndVerify(node, NetworkFault.drop(Partition.isolate(cluster.topology(), node.name())));
+    }
+
+    /** Cuts the power of a node. Healing starts it again with its data. */
+    public Injection powerOff(NodeSpec node) {
+        return injectAndVerify(node, new MachineFault(node.name()));
+    }
+
+    /** Kills an agent, and keeps it down. Healing starts it again with its data. */
+    public Injection kill(Endpoint agent) {
+        return injectAndVerify(
+                agent.node(),
+                new ProcessFault(agent.node().name(), Service.of(agent.agent()), ProcessFault.Action.KILL));
+    }
+
+    /**
+     * Drops all traffic between this computer and an agent, so that your application's calls hang. The agent stays in its cluster. The
+     * test's own calls to this agent hang, too; {@link Cluster#consul()} and {@link Cluster#nomad()} use another server if there is one.
+     */
+    public Injection cutOff(Endpoint agent) {
+        return onTheWayTo(
+                agent, Partition.halves(List.of(Link.HOST, agent.node().name())), new Effect.Drop());
+    }
+
+    /** Delays all that an agent sends to this computer, by up to 4 s. Otherwise as {@link #cutOff}. */
+    public Injection slowDown(Endpoint agent, Duration delay) {
+        return onTheWayTo(
+                agent,
+                Partition.oneWay(List.of(agent.node().name()), List.of(Link.HOST)),
+                new Effect.Latency(delay, Duration.ZERO));
+    }
+
+    private Injection onTheWayTo(Endpoint endpoint, Partition ways, Effect effect) {
+        Agent agent = endpoint.agent();
+        if (cluster.topology().nodes(agent.servers()).equals(List.of(endpoint.node()))) {
+            cluster.timeline()
+                    .record(Observation.Step.warning(endpoint.node().name() + " is the only " + agent.title()
+                            + " server, so this fault also hits cluster." + agent.label()
+                            + "(). To watch the cluster meanwhile, give the application an agent on another node."));
+        }
+        return injectAndVerify(
+                endpoint.node(),
+                NetworkFault.of(ways, new Scope(Scope.Protocols.TCP, Scope.Services.valueOf(agent.name())), effect));
+    }
+
+    private Injection injectAndVerify(NodeSpec node, Fault fault) {
+        // Also after the healing: a server that was away needs some seconds to find its leader.
+        cluster.askServersOtherThan(node);
+        Injection injection = inject(fault);
+        try {
+            injection.awaitEffect();
+            injection.awaitAtClose(node);
+            return injection;
+        } catch (RuntimeException | Error e) {
+            try (injection) {
+                throw e;
+            }
+        }
     }
 
     /** Records the fault before it injects it, so that other processes can heal it if this one is killed. */

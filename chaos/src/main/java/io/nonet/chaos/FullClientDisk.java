@@ -7,7 +7,7 @@ import io.nonet.cluster.Service;
 import io.nonet.topology.Role;
 import io.nonet.topology.internal.ClientDisk;
 
-/** The disk with a client's allocations is full: their folders and their logs. Needs {@linkplain Topology#clientDisks a disk of its own}. */
+/** The disk with a client's allocations is full: their folders and their logs. Needs {@linkplain io.nonet.topology.Topology#clientDisks a disk of its own}. */
 @JsonTypeName("client-disk")
 @AgentFault.Leftover(
         end = "[ $agent = nomad ] && rm " + FullClientDisk.FILLER + " 2>/dev/null",

@@ -3,14 +3,18 @@ package io.nonet.chaos;
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 
 import io.nonet.chaos.link.LinkException;
+import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +32,7 @@ public final class Injection implements AutoCloseable {
     private final Mechanism mechanism;
     private final long orderedAt;
     private boolean healed;
+    private volatile Optional<NodeSpec> awaitedAtClose = Optional.empty();
 
     Injection(Chaos chaos, ActiveFault active, Mechanism mechanism, long orderedAt) {
         this.chaos = chaos;
@@ -174,6 +179,32 @@ public final class Injection implements AutoCloseable {
     @Override
     public void close() {
         heal();
+        Optional<NodeSpec> awaited = awaitedAtClose;
+        awaitedAtClose = Optional.empty();
+        // Another fault may keep the node from working.
+        if (awaited.isPresent()
+                && chaos.active().isEmpty()
+                && !Thread.currentThread().isInterrupted()) {
+            awaitHealed();
+            awaitTokens(awaited.get());
+        }
+    }
+
+    /** Makes {@link #close} wait until this node's agents can be called again. */
+    void awaitAtClose(NodeSpec node) {
+        awaitedAtClose = Optional.of(node);
+    }
+
+    /** An agent that has just started refuses valid tokens until it has found a server. */
+    private void awaitTokens(NodeSpec node) {
+        Topology topology = chaos.cluster.topology();
+        if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
+            Awaitility.await("Consul on " + node.name() + " accepts tokens")
+                    .pollDelay(Duration.ZERO)
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsInstanceOf(ClientException.class)
+                    .untilAsserted(() -> chaos.cluster.consul(node).agent().self());
+        }
     }
 
     /** Its id in the run, such as {@code f1 kill}. */

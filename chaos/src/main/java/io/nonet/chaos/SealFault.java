@@ -9,7 +9,7 @@ import io.nonet.cluster.Service;
 /**
  * Vault is sealed: it runs and answers, but gives no token and no secret. Healing unseals it.
  *
- * @param node the {@linkplain Topology#vaultNode one that runs Vault}
+ * @param node the {@linkplain io.nonet.topology.Topology#vaultNode one that runs Vault}
  */
 @JsonTypeName("seal")
 public record SealFault(String node) implements AgentFault {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import okhttp3.Call;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
@@ -27,7 +28,7 @@ public final class ApiRequest {
     private static final MediaType BYTES = MediaType.get("application/octet-stream");
 
     private final OkHttpClient http;
-    private final URI base;
+    private final List<URI> bases;
     private final String method;
     private final HttpUrl.Builder url;
     private final Respondent respondent;
@@ -41,7 +42,7 @@ public final class ApiRequest {
 
     ApiRequest(
             OkHttpClient http,
-            URI base,
+            List<URI> bases,
             Duration limit,
             String method,
             HttpUrl.Builder url,
@@ -49,7 +50,7 @@ public final class ApiRequest {
             Headers headers) {
         this.headers = headers;
         this.http = http;
-        this.base = base;
+        this.bases = bases;
         this.limit = limit;
         this.method = method;
         this.url = url;
@@ -131,10 +132,13 @@ public final class ApiRequest {
      * @throws ApiUnreachableException when no complete answer comes within the call timeout
      */
     public ApiAnswer send() {
-        Request request = request();
+        return atFirstReachable(this::send);
+    }
+
+    private ApiAnswer send(OkHttpClient.Builder client, Request request) {
         ApiAnswer answer;
         try (Response response =
-                http.newBuilder().callTimeout(limit).build().newCall(request).execute()) {
+                client.callTimeout(limit).build().newCall(request).execute()) {
             answer = new ApiAnswer(
                     name(request),
                     response.code(),
@@ -170,12 +174,11 @@ public final class ApiRequest {
      * @throws ApiUnreachableException when no answer begins within the call timeout
      */
     public LineStream stream(Duration silence) {
-        Request request = request();
-        Call call = http.newBuilder()
-                .connectTimeout(limit)
-                .readTimeout(silence)
-                .build()
-                .newCall(request);
+        return atFirstReachable((client, request) -> stream(client, request, silence));
+    }
+
+    private LineStream stream(OkHttpClient.Builder client, Request request, Duration silence) {
+        Call call = client.connectTimeout(limit).readTimeout(silence).build().newCall(request);
         // Not OkHttp's call timeout, which would include the endless body. True once answered or timed out.
         AtomicBoolean decided = new AtomicBoolean();
         CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
@@ -200,9 +203,29 @@ public final class ApiRequest {
         }
     }
 
-    private Request request() {
+    private <T> T atFirstReachable(BiFunction<OkHttpClient.Builder, Request, T> call) {
+        for (URI base : bases.subList(0, bases.size() - 1)) {
+            AtomicBoolean isConnected = new AtomicBoolean();
+            try {
+                return call.apply(
+                        http.newBuilder().addNetworkInterceptor(chain -> {
+                            isConnected.set(true);
+                            return chain.proceed(chain.request());
+                        }),
+                        request(base));
+            } catch (ApiUnreachableException e) {
+                if (e.getCause() instanceof InterruptedIOException || (isConnected.get() && !method.equals("GET"))) {
+                    throw e;
+                }
+            }
+        }
+        return call.apply(http.newBuilder(), request(bases.get(bases.size() - 1)));
+    }
+
+    private Request request(URI base) {
+        HttpUrl agent = HttpUrl.get(base.toString());
         return new Request.Builder()
-                .url(url.build())
+                .url(url.host(agent.host()).port(agent.port()).build())
                 .headers(headers)
                 // No compression: the bytes cross a loopback or a private network, and a stream must not be buffered.
                 .header("Accept-Encoding", "identity")
@@ -213,6 +236,7 @@ public final class ApiRequest {
 
     private ApiCallName name(Request request) {
         String query = request.url().encodedQuery();
+        URI base = URI.create("https://" + request.url().url().getAuthority());
         return new ApiCallName(method, base, request.url().encodedPath() + (query == null ? "" : "?" + query));
     }
 

@@ -23,7 +23,7 @@ public final class HttpApi {
 
     private static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Supplier<URI> base;
+    private final Supplier<List<URI>> bases;
     private final OkHttpClient http;
     private final Duration callTimeout;
     private final @Nullable String readFlag;
@@ -32,14 +32,14 @@ public final class HttpApi {
     private final Headers headers;
 
     private HttpApi(
-            Supplier<URI> base,
+            Supplier<List<URI>> bases,
             OkHttpClient http,
             Duration callTimeout,
             @Nullable String readFlag,
             Map<String, String> query,
             Respondent respondent,
             Headers headers) {
-        this.base = base;
+        this.bases = bases;
         this.http = http;
         this.callTimeout = callTimeout;
         this.readFlag = readFlag;
@@ -59,13 +59,23 @@ public final class HttpApi {
     }
 
     /**
-     * The API of an agent whose address may change, as it does when its machine restarts.
+     * The API of an agent whose address may change.
      *
      * @param base returns the current address; called before each call
      */
     public static HttpApi at(Supplier<URI> base, MutualTls tls) {
+        return atFirstOf(() -> List.of(base.get()), tls);
+    }
+
+    /**
+     * The API of the first of several agents that can be reached. A call goes on to the next if its connection fails, unless it is a write
+     * that may have arrived, or its time is up.
+     *
+     * @param bases returns at least one address; called before each call
+     */
+    public static HttpApi atFirstOf(Supplier<List<URI>> bases, MutualTls tls) {
         return new HttpApi(
-                base, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.of());
+                bases, tls.forOneNode(), DEFAULT_CALL_TIMEOUT, null, Map.of(), Respondent.UNKNOWN, Headers.of());
     }
 
     private static HttpUrl root(URI base) {
@@ -86,19 +96,19 @@ public final class HttpApi {
         if (timeout.toMillis() < 1) {
             throw new IllegalArgumentException("Expected a call timeout of at least 1 ms, found " + timeout);
         }
-        return new HttpApi(base, http, timeout, readFlag, query, respondent, headers);
+        return new HttpApi(bases, http, timeout, readFlag, query, respondent, headers);
     }
 
     /** The same API with a query flag on all GET calls, such as {@code stale}; null for none. */
     public HttpApi withReadFlag(@Nullable String flag) {
-        return new HttpApi(base, http, callTimeout, flag, query, respondent, headers);
+        return new HttpApi(bases, http, callTimeout, flag, query, respondent, headers);
     }
 
     /** The same API with a query parameter on all calls; replaces an earlier one of the same name. */
     public HttpApi withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);
         more.put(name, value);
-        return new HttpApi(base, http, callTimeout, readFlag, more, respondent, headers);
+        return new HttpApi(bases, http, callTimeout, readFlag, more, respondent, headers);
     }
 
     /**
@@ -113,7 +123,7 @@ public final class HttpApi {
         }
         Headers.Builder more = headers.newBuilder().removeAll(name);
         return new HttpApi(
-                base,
+                bases,
                 http,
                 callTimeout,
                 readFlag,
@@ -129,12 +139,16 @@ public final class HttpApi {
      * @param listener gets each such exception before it is thrown
      */
     public HttpApi reportingMissingFields(Supplier<String> agent, Consumer<UnexpectedAnswerException> listener) {
-        return new HttpApi(base, http, callTimeout, readFlag, query, new Respondent(agent, listener), headers);
+        return new HttpApi(bases, http, callTimeout, readFlag, query, new Respondent(agent, listener), headers);
     }
 
     /** Scheme, host and port of the agent. */
     public URI base() {
-        HttpUrl root = root(base.get());
+        return withoutPath(bases.get().get(0));
+    }
+
+    private static URI withoutPath(URI base) {
+        HttpUrl root = root(base);
         return URI.create(root.scheme() + "://" + root.url().getAuthority());
     }
 
@@ -157,8 +171,9 @@ public final class HttpApi {
     }
 
     private ApiRequest request(String method, String path, String... arguments) {
-        URI now = base();
-        HttpUrl.Builder url = root(now).newBuilder();
+        List<URI> now =
+                bases.get().stream().distinct().map(HttpApi::withoutPath).toList();
+        HttpUrl.Builder url = root(now.get(0)).newBuilder();
         append(url, path, arguments);
         ApiRequest request = new ApiRequest(http, now, callTimeout, method, url, respondent, headers);
         query.forEach(request::query);

@@ -26,9 +26,11 @@ import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
@@ -69,7 +71,8 @@ public final class MutualTls {
         Objects.requireNonNull(caCertificatePem, "caCertificatePem");
         Credentials credentials = new Credentials(identity, caCertificatePem);
         return new MutualTls(
-                withTls(credentials)
+                OkHttpClients.oneAttempt()
+                        .sslSocketFactory(context(credentials).getSocketFactory(), credentials)
                         .connectionSpecs(List.of(ConnectionSpec.RESTRICTED_TLS))
                         // One call per connection: a cut connection fails only one call, and no reader thread is
                         // needed.
@@ -108,12 +111,25 @@ public final class MutualTls {
                 .build();
     }
 
+    /** For a client of your own, with sockets or engines. Like the two managers, it follows {@link #renew}. */
+    public SSLContext sslContext() {
+        return context(credentials);
+    }
+
+    public X509KeyManager keyManager() {
+        return presenting(() -> credentials.own);
+    }
+
+    public X509TrustManager trustManager() {
+        return credentials;
+    }
+
     /** Sets up Java's TLS without key stores: loading them would take longer than the few calls of a command. */
-    private static OkHttpClient.Builder withTls(Credentials credentials) {
+    private static SSLContext context(Credentials credentials) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {presenting(() -> credentials.own)}, new TrustManager[] {credentials}, null);
-            return OkHttpClients.oneAttempt().sslSocketFactory(context.getSocketFactory(), credentials);
+            return context;
         } catch (GeneralSecurityException failure) {
             throw new IllegalArgumentException("Java can't use these certificates for TLS", failure);
         }
@@ -206,7 +222,7 @@ public final class MutualTls {
     }
 
     /** Presents the same client certificate to every server, whatever CAs the server accepts; never acts as a server. */
-    private static KeyManager presenting(Supplier<OwnCertificate> own) {
+    private static X509KeyManager presenting(Supplier<OwnCertificate> own) {
         return new X509ExtendedKeyManager() {
             @Override
             public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
@@ -216,6 +232,12 @@ public final class MutualTls {
             @Override
             public String chooseClientAlias(
                     String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+                return "client";
+            }
+
+            @Override
+            public String chooseEngineClientAlias(
+                    String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
                 return "client";
             }
 

@@ -12,6 +12,7 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.TokenNames;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Example: {@code cluster.nomad().jobs().list()}.
  */
 public final class Cluster implements AutoCloseable {
-    /** In place of a node's name, for the clients that follow {@link #askServersOtherThan}. */
+    /** In place of a node's name, for the clients that find a server by themselves. */
     private static final String ANY_SERVER = "";
 
     private volatile Topology topology;
@@ -37,7 +38,7 @@ public final class Cluster implements AutoCloseable {
     private final Map<String, ConsulClient> consul = new ConcurrentHashMap<>();
     private final Map<String, NomadClient> nomad = new ConcurrentHashMap<>();
     private final ClusterDirectory directory;
-    private final Timeline timeline;
+    private volatile Timeline timeline;
     private final Runnable onClose;
     private final Operations operations = new Operations(this);
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
@@ -174,17 +175,19 @@ public final class Cluster implements AutoCloseable {
         return consul(topology.node(node.name()).name());
     }
 
-    /** The same for the first Consul server. If a test takes that one down, see {@link #askServersOtherThan}. */
+    /**
+     * The same for any Consul server. Each call goes to the first that no active fault has hit or cut off, and to the next if that one is
+     * down. For the services and checks of one agent, name its node.
+     */
     public ConsulClient consul() {
         return consul(ANY_SERVER);
     }
 
     private ConsulClient consul(String node) {
         requireConsul();
-        return consul.computeIfAbsent(node, key -> ConsulClient.at(
-                        () -> machine(asked(key, Agent.CONSUL)).consul(), tls())
+        return consul.computeIfAbsent(node, key -> ConsulClient.atFirstOf(() -> addresses(key, Agent.CONSUL), tls())
                 .withToken(operatorToken(Agent.CONSUL).orElse(""))
-                .reportingMissingFields(() -> version(asked(key, Agent.CONSUL), Agent.CONSUL), this::recordIncomplete));
+                .reportingMissingFields(() -> version(key, Agent.CONSUL), this::recordIncomplete));
     }
 
     /**
@@ -193,45 +196,75 @@ public final class Cluster implements AutoCloseable {
      * @throws IllegalArgumentException if the node runs no Nomad agent
      */
     public NomadClient nomad(NodeSpec node) {
-        NodeSpec known = topology.node(node.name());
+        return nomad(requireNomadOn(node.name()).name());
+    }
+
+    private NodeSpec requireNomadOn(String node) {
+        NodeSpec known = topology.node(node);
         if (!known.runs(Agent.NOMAD)) {
             String others = topology.nomadNodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
             throw new IllegalArgumentException(
                     known.name() + " is a " + known.role().label() + "; these nodes run Nomad: " + others);
         }
-        return nomad(known.name());
+        return known;
     }
 
-    /** The same for the first Nomad server. If a test takes that one down, see {@link #askServersOtherThan}. */
+    /** The same for any Nomad server, which is chosen as for {@link #consul()}. */
     public NomadClient nomad() {
         return nomad(ANY_SERVER);
     }
 
     private NomadClient nomad(String node) {
-        return nomad.computeIfAbsent(node, key -> NomadClient.at(
-                        () -> machine(asked(key, Agent.NOMAD)).nomad().orElseThrow(), tls())
+        return nomad.computeIfAbsent(node, key -> NomadClient.atFirstOf(() -> addresses(key, Agent.NOMAD), tls())
                 .withToken(operatorToken(Agent.NOMAD).orElse(""))
-                .reportingMissingFields(() -> version(asked(key, Agent.NOMAD), Agent.NOMAD), this::recordIncomplete));
+                .reportingMissingFields(() -> version(key, Agent.NOMAD), this::recordIncomplete));
     }
 
     /**
-     * From now on the clients of {@link #consul()} and {@link #nomad()}, also earlier ones, ask the first server that is not on this node,
-     * if there is one. Call it before you take down a node that may be a server. It replaces an earlier call.
+     * From now on the clients of {@link #consul()} and {@link #nomad()}, also earlier ones, prefer the servers that are not on this node.
+     * Only for a server that you silence or empty by other means than a fault. It replaces an earlier call.
      */
     public void askServersOtherThan(NodeSpec node) {
         avoided = Optional.of(node);
     }
 
-    private String asked(String node, Agent agent) {
+    private List<NodeSpec> asked(String node, Agent agent) {
         if (!node.equals(ANY_SERVER)) {
-            return node;
+            return List.of(topology.node(node));
         }
         List<NodeSpec> servers = topology.nodes(agent.servers());
-        return servers.stream()
-                .filter(server -> !avoided.equals(Optional.of(server)))
-                .findFirst()
-                .orElse(servers.get(0))
-                .name();
+        List<NodeSpec> existing = servers.stream()
+                .filter(server -> findMachine(server).isPresent())
+                .toList();
+        return existing.isEmpty()
+                ? servers
+                : new ServerOrder(existing, Service.of(agent), directory.readFaults()).bestFirst(avoided);
+    }
+
+    private List<URI> addresses(String node, Agent agent) {
+        return asked(node, agent).stream()
+                .map(new AgentSystem(this, agent)::url)
+                .toList();
+    }
+
+    /**
+     * What your own client needs to call the Consul agent on a node, such as {@code nomad-client-0}.
+     *
+     * @throws io.nonet.topology.TopologyException if there is no such node; the message lists the nodes
+     * @throws EnvironmentUnusableException if the cluster has no Consul
+     */
+    public Endpoint consulEndpoint(String node) {
+        requireConsul();
+        return new Endpoint(this, topology.node(node), Agent.CONSUL);
+    }
+
+    /**
+     * The same for a Nomad agent.
+     *
+     * @throws IllegalArgumentException if the node runs none
+     */
+    public Endpoint nomadEndpoint(String node) {
+        return new Endpoint(this, requireNomadOn(node), Agent.NOMAD);
     }
 
     /** The secret of the operator's token for Consul or Nomad, which may do everything; empty without ACLs, or without that agent. */
@@ -259,7 +292,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private String version(String node, Agent agent) {
-        return topology.versions(topology.node(node)).of(agent);
+        return topology.versions(asked(node, agent).get(0)).of(agent);
     }
 
     private void recordIncomplete(UnexpectedAnswerException failure) {
@@ -281,7 +314,7 @@ public final class Cluster implements AutoCloseable {
                 .map(IncompleteAnswer::failure);
     }
 
-    private synchronized MutualTls tls() {
+    synchronized MutualTls tls() {
         if (tls == null) {
             Access access = directory.read();
             tls = MutualTls.client(access.operator(), access.caCertificatePem());
@@ -342,6 +375,17 @@ public final class Cluster implements AutoCloseable {
         tls().renew(access.operator(), access.caCertificatePem());
     }
 
+    /**
+     * Drains a Nomad client, as a step of the run. Returns once all its allocations have ended; their replacements may still be starting.
+     * Nomad stops those that are left after two minutes. The client stays ineligible until the cluster is reset.
+     *
+     * @throws IllegalArgumentException if the node is no Nomad client
+     * @throws NotReadyException if the drain does not end
+     */
+    public void drain(NodeSpec client) {
+        new ClientDrain(this, client).run();
+    }
+
     /** Runs commands on a node, as steps of the run. */
     public NodeShell shell(NodeSpec node) {
         return new NodeShell(this, node);
@@ -367,6 +411,13 @@ public final class Cluster implements AutoCloseable {
 
     public Timeline timeline() {
         return timeline;
+    }
+
+    /** Records on another timeline from now on, which hides the same secrets. For tests that use one cluster, and have a run each. */
+    public void recordOn(Timeline next) {
+        next.keepSecretsOf(timeline);
+        lastIncomplete = null;
+        timeline = next;
     }
 
     /** Removes the cluster with all its resources, unless it is detached. Safe to repeat. */

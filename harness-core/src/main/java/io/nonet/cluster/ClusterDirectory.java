@@ -278,6 +278,15 @@ public record ClusterDirectory(Path path) {
         return path.resolve("operator.p12");
     }
 
+    /** Exists once an {@link Endpoint} was asked for it, like the trust store. */
+    Path keyStore() {
+        return path.resolve("keystore.p12");
+    }
+
+    Path trustStore() {
+        return path.resolve("truststore.p12");
+    }
+
     /** The file with the versions of the nodes; exists only after an upgrade. */
     private Path versions() {
         return path.resolve("versions.json");
@@ -396,6 +405,8 @@ public record ClusterDirectory(Path path) {
                 certificate(),
                 key(),
                 pkcs12(),
+                keyStore(),
+                trustStore(),
                 faults(),
                 lastFault(),
                 faultsLock(),

@@ -1,7 +1,10 @@
 package io.nonet.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.topology.NodeSpec;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The leaders of Consul and Nomad; {@link AgentSystem} finds them.
@@ -38,5 +41,28 @@ public final class Leaders {
 
     public NodeSpec nomadOfMost() {
         return cluster.nomadSystem().majorityLeader();
+    }
+
+    /**
+     * Waits until most servers follow another leader than this one, and returns it.
+     *
+     * @throws NotReadyException if they do not within a minute
+     */
+    public NodeSpec awaitConsulOtherThan(NodeSpec old) {
+        return awaitOther(cluster.consulSystem(), old);
+    }
+
+    /** The same for Nomad. */
+    public NodeSpec awaitNomadOtherThan(NodeSpec old) {
+        return awaitOther(cluster.nomadSystem(), old);
+    }
+
+    private NodeSpec awaitOther(AgentSystem system, NodeSpec old) {
+        AtomicReference<NodeSpec> leader = new AtomicReference<>(old);
+        new Procedure(cluster)
+                .await(
+                        system.agent().title() + " has another leader than " + old.name(),
+                        () -> !old.equals(leader.updateAndGet(any -> system.majorityLeader())));
+        return requireNonNull(leader.get());
     }
 }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The machine of one node: a container or a droplet that runs supervised services.
@@ -22,7 +23,7 @@ public interface Machine {
     /** The address by which other nodes reach it. */
     String address();
 
-    /** The HTTPS address by which the host reaches the node's Consul agent, with a client certificate. It may change at a restart. Only for a node that runs Consul. */
+    /** The HTTPS address by which the host reaches the node's Consul agent, with a client certificate. It stays through restarts, and if the machine is replaced. Only for a node that runs Consul. */
     URI consul();
 
     /** The HTTPS address by which the host reaches the node's Nomad agent; empty if it runs none. */
@@ -74,6 +75,21 @@ public interface Machine {
         throw new EnvironmentUnusableException(
                 node().name() + " cannot install another version of " + agent.title() + ".",
                 "Launch a new cluster of that version instead.");
+    }
+
+    /**
+     * Installs a Java runtime, so that the command {@code java} works. By default it is Debian's package.
+     *
+     * @param progress gets the lines of a build, if the runtime needs one
+     */
+    default void installJava(Consumer<String> progress) {
+        run(
+                Duration.ofMinutes(10),
+                "cannot install Java",
+                List.of(
+                        "sh",
+                        "-c",
+                        "mkdir -p /usr/share/man/man1 && apt-get -q update && DEBIAN_FRONTEND=noninteractive apt-get -q -y install --no-install-recommends default-jre-headless"));
     }
 
     /**

@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
  *
  * @param node empty for a fault of the network
  * @param service as the file names it, in any case; empty unless the fault is of one service
- * @param dropped the ways on which it drops all packets, each from one name to another
+ * @param effect of a network fault, such as {@code drop}
+ * @param ways those that have this effect, each from one name to another
  */
-record RecordedFault(String id, String type, String node, String service, boolean freezes, Set<List<String>> dropped) {
+record RecordedFault(
+        String id, String type, String node, String service, boolean freezes, String effect, Set<List<String>> ways) {
     static RecordedFault of(JsonNode entry) {
         JsonNode fault = entry.path("fault");
         return new RecordedFault(
@@ -24,13 +26,11 @@ record RecordedFault(String id, String type, String node, String service, boolea
                 fault.path("node").asText(),
                 fault.path(fault.has("agent") ? "agent" : "service").asText(),
                 fault.path("action").asText().equalsIgnoreCase("pause"),
-                dropped(fault.path("links")));
+                fault.at("/links/effect/type").asText(),
+                ways(fault.path("links")));
     }
 
-    private static Set<List<String>> dropped(JsonNode links) {
-        if (!links.at("/effect/type").asText().equals("drop")) {
-            return Set.of();
-        }
+    private static Set<List<String>> ways(JsonNode links) {
         return valuesOf(links.at("/partition/ways"))
                 .map(way -> List.of(way.path("from").asText(), way.path("to").asText()))
                 .collect(Collectors.toUnmodifiableSet());
@@ -39,8 +39,16 @@ record RecordedFault(String id, String type, String node, String service, boolea
     /** Whether a caller may get no answer from a service, however long it waits. Faults that only slow it down do not count. */
     boolean silences(String caller, NodeSpec target, Service called) {
         return (breaks(target, called) && !type.equals("cpu-starvation"))
-                || dropped.contains(List.of(caller, target.name()))
-                || dropped.contains(List.of(target.name(), caller));
+                || (effect.equals("drop") && isBetween(caller, target.name()));
+    }
+
+    /** Whether it affects the network between two nodes, or a node and the host, in any direction. */
+    boolean isBetween(String one, String other) {
+        return ways.contains(List.of(one, other)) || ways.contains(List.of(other, one));
+    }
+
+    boolean separates(NodeSpec one, NodeSpec other) {
+        return (effect.equals("drop") || effect.equals("refuse")) && isBetween(one.name(), other.name());
     }
 
     /** Whether it is a fault of this service, or of its whole machine. */

@@ -113,11 +113,13 @@ record ClusterResources(
     /** The machines of these containers, in node order. */
     List<Machine> machines(DockerClient docker, Topology topology, Addresses addresses) {
         List<Machine> machines = new ArrayList<>();
+        HostPorts reserved = ports();
         for (NodeSpec node : topology.nodes()) {
             for (Container container : containers) {
                 if (node.name().equals(container.getLabels().get(Labels.NODE))) {
                     var ports = new AtomicReference<>(DockerMachine.ports(container));
-                    machines.add(new DockerMachine(docker, container.getId(), node, addresses.of(node), ports));
+                    machines.add(
+                            new DockerMachine(docker, container.getId(), node, addresses.of(node), ports, reserved));
                 }
             }
         }
@@ -157,11 +159,18 @@ record ClusterResources(
         return topology().flatMap(known -> topologyText().map(text -> TopologyText.addresses(known, text)));
     }
 
-    /** That of the last change, or else of the launch. */
+    HostPorts ports() {
+        return latestLabels().map(HostPorts::of).orElse(HostPorts.NONE);
+    }
+
     private Optional<String> topologyText() {
+        return latestLabels().map(labels -> labels.get(Labels.TOPOLOGY));
+    }
+
+    /** Those of the last change, or else of the launch. */
+    private Optional<Map<String, String>> latestLabels() {
         return labels().filter(labels -> labels.containsKey(Labels.TOPOLOGY))
-                .max(Comparator.comparingInt(ClusterResources::change))
-                .map(labels -> labels.get(Labels.TOPOLOGY));
+                .max(Comparator.comparingInt(ClusterResources::change));
     }
 
     /** How often the nodes were changed. */

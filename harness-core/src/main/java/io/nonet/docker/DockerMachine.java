@@ -35,18 +35,26 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * A machine that runs as a container.
  *
- * @param ports the published ports on the host's loopback address, by the container's port; they change at each start of the container
+ * @param ports the ports that are published now on the host's loopback address, by the container's port. Those of a container that an
+ *     earlier release has created change at each start
+ * @param reserved its ports while it is off
  */
 record DockerMachine(
-        DockerClient docker, String id, NodeSpec node, String address, AtomicReference<Map<Integer, Integer>> ports)
+        DockerClient docker,
+        String id,
+        NodeSpec node,
+        String address,
+        AtomicReference<Map<Integer, Integer>> ports,
+        HostPorts reserved)
         implements Machine, InContainer {
-    /** No program listens on this port. Used for ports that are not published, such as those of a stopped container. */
+    /** No program listens on this port. Used for ports that are not published. */
     private static final int CLOSED_PORT = 1;
 
     /** Static, because all containers run on the same host. */
@@ -82,7 +90,8 @@ record DockerMachine(
     }
 
     private URI url(String scheme, Port port) {
-        int published = requireNonNull(ports.get()).getOrDefault(port.number(), CLOSED_PORT);
+        int published = requireNonNull(ports.get())
+                .getOrDefault(port.number(), reserved.find(node, port.number()).orElse(CLOSED_PORT));
         return URI.create(scheme + "://127.0.0.1:" + published);
     }
 
@@ -150,6 +159,16 @@ record DockerMachine(
         shell("rm -rf " + arriving + " && mkdir " + arriving);
         MachineImage.copyProgram(docker, agent, version, folder, id, arriving);
         shell("mv " + arriving + "/" + version + " " + folder + " && rmdir " + arriving);
+    }
+
+    /** From an image, since the cluster may be offline. Below {@code /usr}, which Nomad gives to the chroot of each task. */
+    @Override
+    public void installJava(Consumer<String> progress) {
+        synchronized (DockerMachine.class) {
+            MachineImage.runBuildScript(EngineConnection.find().dockerVariables(), List.of("--java"), progress);
+        }
+        MachineImage.copyFolder(docker, "nonet/java:latest", "/java", id, "/usr/lib");
+        shell("ln -sf /usr/lib/java/bin/java /usr/bin/java");
     }
 
     private void shell(String command) {
@@ -230,10 +249,16 @@ record DockerMachine(
             if (!isUp()) {
                 docker.startContainerCmd(id).exec();
             }
-            // Updates the ports, because the engine chose new ones.
+            // Updates the ports, in case the engine chooses them.
             isUp();
         } catch (DockerException | EnvironmentUnusableException e) {
-            throw new MachineException(node.name(), "cannot be powered on: " + e.getMessage(), e);
+            throw new MachineException(
+                    node.name(),
+                    "cannot be powered on: " + String.valueOf(e.getMessage()).strip()
+                            + (HostPorts.isTaken(String.valueOf(e.getMessage()))
+                                    ? "\n  What to do: Stop the program that has taken this port; a node keeps its ports."
+                                    : ""),
+                    e);
         }
     }
 

@@ -36,10 +36,13 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
         labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
         labels.put(Labels.CHANGE, number);
         try {
-            docker.createVolumeCmd()
-                    .withName(topology.name() + "-nodes-" + number)
-                    .withLabels(labels)
-                    .exec();
+            resources.ports().reserve(topology, () -> HostPorts.reserved(docker), ports -> {
+                labels.put(Labels.PORTS, ports.label());
+                docker.createVolumeCmd()
+                        .withName(topology.name() + "-nodes-" + number)
+                        .withLabels(labels)
+                        .exec();
+            });
         } catch (DockerException e) {
             throw refused("record the nodes of cluster " + topology.name(), e);
         }
@@ -47,12 +50,9 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
 
     @Override
     public Machine create(Topology topology, NodeSpec node, String address, List<MachineFile> files) {
+        ClusterResources resources = ClusterResources.find(docker, topology.name());
         var container = new MachineContainer(
-                docker,
-                topology,
-                node,
-                address,
-                Labels.ofNode(commonLabels(ClusterResources.find(docker, topology.name())), node));
+                docker, topology, node, address, resources.ports(), Labels.ofNode(commonLabels(resources), node));
         try {
             container.create(preflight.get().withheldCapabilities());
             container.start(any -> files);
@@ -107,6 +107,7 @@ record DockerNodes(DockerClient docker, Supplier<Preflight> preflight) implement
     private static Map<String, String> commonLabels(ClusterResources resources) {
         Map<String, String> labels = new HashMap<>(resources.networks().get(0).getLabels());
         labels.remove(Labels.TOPOLOGY);
+        labels.remove(Labels.PORTS);
         return labels;
     }
 

@@ -228,13 +228,16 @@ public final class DockerProvisioner implements Provisioner {
         labels.put(Labels.TOPOLOGY, TopologyText.write(topology, addresses));
         var range = new Network.Ipam.Config().withSubnet(subnet.toString()).withGateway(subnet.gateway());
         try {
-            docker().createNetworkCmd()
-                    .withName(topology.name())
-                    .withDriver("bridge")
-                    .withCheckDuplicate(true)
-                    .withIpam(new Network.Ipam().withConfig(range))
-                    .withLabels(labels)
-                    .exec();
+            HostPorts.NONE.reserve(topology, () -> HostPorts.reserved(docker()), ports -> {
+                labels.put(Labels.PORTS, ports.label());
+                docker().createNetworkCmd()
+                        .withName(topology.name())
+                        .withDriver("bridge")
+                        .withCheckDuplicate(true)
+                        .withIpam(new Network.Ipam().withConfig(range))
+                        .withLabels(labels)
+                        .exec();
+            });
             return Optional.of(addresses);
         } catch (DockerException e) {
             String answer = String.valueOf(e.getMessage());
@@ -272,16 +275,16 @@ public final class DockerProvisioner implements Provisioner {
             Function<NodeSpec, List<MachineFile>> files,
             Consumer<NodeSpec> started) {
         List<String> withheld = preflight().withheldCapabilities();
+        HostPorts ports = ClusterResources.find(docker(), topology.name()).ports();
         // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
         // call is in progress any more, so that a removal finds all containers.
         Parallel.forEach(PARALLEL, topology.nodes(), node -> {
             Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
-            var container = new MachineContainer(docker(), topology, node, addresses.of(node), labels);
+            var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
             container.create(withheld);
             container.start(files);
             started.accept(node);
         });
-        // Asks for all containers at once: the engine chose their published ports when they started.
         ClusterResources created = ClusterResources.find(docker(), topology.name());
         if (created.count() == 0) {
             throw new EnvironmentUnusableException(

@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.TransportConfig;
@@ -52,7 +54,11 @@ public final class EngineConnection {
     private static final String DEFAULT_STRATEGY = "org.testcontainers.dockerclient.UnixSocketClientProviderStrategy";
 
     /** For sockets, which have no TLS. Without a context, docker-java loads all of Java's trusted certificates: a tenth of a second. */
-    private static final SSLConfig UNUSED_TLS = () -> new SSLContext(null, null, "none") {};
+    private static final SSLConfig UNUSED_TLS = () -> {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(new KeyManager[0], new TrustManager[0], null);
+        return context;
+    };
 
     final URI host;
     /** Null for a socket, and for TCP without encryption. */

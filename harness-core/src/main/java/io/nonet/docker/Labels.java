@@ -22,6 +22,8 @@ public final class Labels {
     static final String DIRECTORY = "nonet.directory";
     /** On the network, and beside {@link #CHANGE}: the topology as JSON; see {@link io.nonet.cluster.TopologyText}. */
     static final String TOPOLOGY = "nonet.topology";
+    /** Beside {@link #TOPOLOGY}: the {@link HostPorts}. */
+    static final String PORTS = "nonet.ports";
     /** On a volume for each change of the nodes: its number, from 1. */
     static final String CHANGE = "nonet.change";
     /** On a volume that exists once the launch has finished. */

@@ -44,7 +44,8 @@ public final class LoneMachine implements AutoCloseable {
                         settings, HostConfig.newHostConfig().withCapAdd(Capability.SYS_PTRACE)));
         try {
             Machine machine = new ChannelMachine(
-                    new DockerMachine(docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of())),
+                    new DockerMachine(
+                            docker, container.id(), node, "127.0.0.1", new AtomicReference<>(Map.of()), HostPorts.NONE),
                     CommandChannel.open(docker, container.id()));
             machine.write(List.of(new MachineFile(NodeFiles.ENVIRONMENT, environment, NodeFiles.PUBLIC)));
             return new LoneMachine(container, machine);

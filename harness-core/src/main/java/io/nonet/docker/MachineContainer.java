@@ -22,7 +22,6 @@ import io.nonet.docker.internal.StoreVolume;
 import io.nonet.docker.internal.Unconfined;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
@@ -41,7 +40,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -51,7 +49,12 @@ import java.util.zip.GZIPOutputStream;
  * namespace, on cgroup v1 and v2, so the groups of Nomad and Docker are removed with the container.
  */
 record MachineContainer(
-        DockerClient docker, Topology topology, NodeSpec node, String address, Map<String, String> labels) {
+        DockerClient docker,
+        Topology topology,
+        NodeSpec node,
+        String address,
+        HostPorts ports,
+        Map<String, String> labels) {
     private static final Map<String, String> SYSCTLS = Map.of(
             // Every probe of a link is answered, also when many come from one node; see answer_probes in Links.
             "net.ipv4.icmp_ratemask", "0",
@@ -115,10 +118,9 @@ record MachineContainer(
         return name(topology.name(), node.name());
     }
 
-    /** The ports that the host reaches, through loopback only. */
     private List<ExposedPort> published() {
-        return Stream.concat(Components.apis(topology, node).stream(), Stream.of(Port.TOXIPROXY_CONTROL))
-                .map(port -> ExposedPort.tcp(port.number()))
+        return HostPorts.published(topology, node).stream()
+                .map(ExposedPort::tcp)
                 .toList();
     }
 
@@ -126,7 +128,13 @@ record MachineContainer(
         HostConfig host = rights(topology, node)
                 .withNetworkMode(topology.name())
                 .withPortBindings(published().stream()
-                        .map(port -> new PortBinding(Ports.Binding.bindIp("127.0.0.1"), port))
+                        .map(port -> new PortBinding(
+                                new Ports.Binding(
+                                        "127.0.0.1",
+                                        ports.find(node, port.getPort())
+                                                .map(String::valueOf)
+                                                .orElse(null)),
+                                port))
                         .toList())
                 .withSysctls(SYSCTLS)
                 // Services keep their own logs; what a dying init prints is all that comes here.
@@ -220,6 +228,9 @@ record MachineContainer(
     private String remedy(String answer) {
         if (answer.contains("no space left")) {
             return "Free disk space on the engine's host: docker system df shows what Docker uses.";
+        }
+        if (HostPorts.isTaken(answer)) {
+            return "Stop the program that has taken this port, and run the command again.";
         }
         if (answer.contains("caps") || answer.contains("operation not permitted")) {
             return "The machine needs " + Components.capabilities(topology, node)

@@ -13,6 +13,7 @@ import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,8 @@ final class ClusterPool implements AutoCloseable {
 
     /** The names of the clusters that are still to be removed. */
     private final Set<String> toRemove = ConcurrentHashMap.newKeySet();
+    /** The topologies whose images are up to date. */
+    private final Set<Topology> prepared = ConcurrentHashMap.newKeySet();
     /** The threads that are launching a cluster. */
     private final Set<Thread> launching = ConcurrentHashMap.newKeySet();
     /** Each launch holds the read lock. */
@@ -105,9 +109,9 @@ final class ClusterPool implements AutoCloseable {
      * @throws StateNotRestoredException if the running cluster cannot be reset
      */
     void lend(ClusterRequest request, TestRun run) {
-        runs.removeIf(TestRun::isFinished);
-        runs.add(run);
+        endAtShutdown(run);
         if (attached.isPresent()) {
+            attached.get().requireNoUseByThisThread();
             lendExclusively(attached.get(), request, run);
             return;
         }
@@ -118,6 +122,12 @@ final class ClusterPool implements AutoCloseable {
         } else {
             lendExclusively(shared(request.sharingKey()), request, run);
         }
+    }
+
+    /** Ends a run as interrupted if this process is stopped before it has finished. */
+    void endAtShutdown(TestRun run) {
+        runs.removeIf(TestRun::isFinished);
+        runs.add(run);
     }
 
     /** Whether it would reset a cluster for this request, and launch none. Only for the thread that borrows next. */
@@ -160,8 +170,12 @@ final class ClusterPool implements AutoCloseable {
     Map<String, String> prepareImage(ClusterRequest request) {
         try {
             if (launcher().provisioner() instanceof DockerProvisioner docker) {
-                docker.prepare(request.topology(), LOG::info);
-                return Map.of("nonet/machine", docker.imageId(request.topology().versions()));
+                if (attached.isEmpty() && !prepared.contains(request.sharingKey())) {
+                    docker.prepare(request.topology(), LOG::info);
+                    prepared.add(request.sharingKey());
+                }
+                return Map.of(
+                        "nonet/machine", docker.imageId(actualTopology(request).versions()));
             }
         } catch (EnvironmentUnusableException e) {
             // Logged, because the launch fails only with the message that the image is missing.
@@ -196,6 +210,10 @@ final class ClusterPool implements AutoCloseable {
         toRemove.add(cluster);
         try {
             requireNotStopping();
+            LOG.info(
+                    "Launching cluster {}: {}",
+                    cluster,
+                    request.topology().nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
             connected.launch(request.topology().withName(cluster), run.folder().runId(), run.timeline(), run);
             return cluster;
         } catch (RuntimeException | Error e) {
@@ -342,7 +360,11 @@ final class ClusterPool implements AutoCloseable {
                 throw new StateNotRestoredException(
                         current, "has faults that an earlier test did not close: " + String.join(", ", faults));
             }
-            new ClusterReset(cluster).run();
+            ClusterReset reset = new ClusterReset(cluster);
+            QuickVotes quick = new QuickVotes(cluster);
+            try (quick) {
+                reset.run();
+            }
             return cluster;
         }
 
@@ -437,6 +459,15 @@ final class ClusterPool implements AutoCloseable {
                         e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
             }
             return cluster;
+        }
+
+        /** Such a thread would wait for itself. */
+        private void requireNoUseByThisThread() {
+            if (inUse.availablePermits() == 0 && Thread.currentThread().equals(userThread)) {
+                throw new EnvironmentUnusableException(
+                        "This test needs two clusters at once, but nonet.cluster chooses " + name + " for both.",
+                        "Run it without nonet.cluster.");
+            }
         }
 
         /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */

@@ -54,6 +54,9 @@ final class ClusterReset {
     /** A reset that takes longer logs what it is waiting for. */
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
+    /** The readiness check writes it. */
+    private static final String READINESS_KEY = "nonet/ready";
+
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private final Cluster cluster;
     private final long start;
@@ -95,6 +98,30 @@ final class ClusterReset {
         cluster.timeline()
                 .record(new Observation.Phase(
                         "cluster reset", cluster.timeline().since(start)));
+        recordAgents();
+    }
+
+    /**
+     * Only waits until the cluster is ready, and removes nothing. With active faults it warns instead: a class's set-up may want them.
+     *
+     * @throws StateNotRestoredException if it does not get ready
+     */
+    void recover() {
+        List<String> faults = cluster.directory().activeFaults();
+        if (!faults.isEmpty()) {
+            cluster.timeline()
+                    .record(Observation.Step.warning(
+                            "This test begins with active faults: " + String.join(", ", faults)));
+            return;
+        }
+        try {
+            cluster.readiness().despiteDrains().recover(LIMIT);
+        } catch (NotReadyException e) {
+            throw notInTime(e.problems());
+        }
+        if (cluster.topology().hasConsul()) {
+            cluster.consul().kv().delete(READINESS_KEY);
+        }
         recordAgents();
     }
 

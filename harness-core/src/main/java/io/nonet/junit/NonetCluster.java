@@ -5,16 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.RunRecord;
-import io.nonet.observe.Observation.Step;
 import io.nonet.topology.Topology;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +39,7 @@ import org.testcontainers.lifecycle.TestLifecycleAware;
  * <p>If you start it yourself, the run's verdict is that of the tests that have ended before {@link #stop}; stop it in {@code @AfterAll}.
  * Without a stop, the run ends as interrupted.
  *
- * <p>It reads the system properties of {@link NonetExtension}, but always launches a cluster of its own.
+ * <p>It reads the system properties of {@link NonetExtension}, but {@code nonet.cluster} only after {@link #orRunning}.
  */
 public final class NonetCluster implements Startable, TestLifecycleAware {
     private static final Logger LOG = LoggerFactory.getLogger(NonetCluster.class);
@@ -50,32 +49,38 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     /** The class that created it. */
     private final Class<?> owner;
 
+    private final boolean mayUseRunning;
+
     private @Nullable Running running;
     /** JUnit's ids of the classes and tests that use it, with which the ids of their tests begin; empty if they are unknown. */
     private final Set<String> users = ConcurrentHashMap.newKeySet();
-    /** All tests that have failed since the start, including others that ran in parallel. */
-    private final Queue<FailedTest> failures = new ConcurrentLinkedQueue<>();
+    /** All tests that have ended since the start, including others that ran in parallel. */
+    private final Queue<EndedTest> ended = new ConcurrentLinkedQueue<>();
 
-    private NonetCluster(Topology topology, Class<?> owner) {
+    private NonetCluster(Topology topology, Class<?> owner, boolean mayUseRunning) {
+        this.mayUseRunning = mayUseRunning;
         this.topology = topology;
         this.owner = owner;
     }
 
-    private record FailedTest(String id, String name, Throwable failure) {}
+    /** @param failure empty if it has passed */
+    private record EndedTest(String id, Optional<TestFailure> failure) {}
 
-    private record Running(TestRun run, ClusterPool clusters) {
-        void end(@Nullable Throwable failure) {
-            try (clusters) {
-                run.finish(failure);
-            }
-        }
-    }
+    private record Running(TestRun run, PoolUse use) {}
 
     /** A cluster of this topology, not started yet. It gets a unique name instead of the topology's. */
     public static NonetCluster of(Topology topology) {
         Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .getCallerClass();
-        return new NonetCluster(requireNonNull(topology, "topology"), caller);
+        return new NonetCluster(requireNonNull(topology, "topology"), caller, false);
+    }
+
+    /**
+     * A copy that uses the running cluster of the system property {@code nonet.cluster}, if that is set. That cluster is reset at the start
+     * and after the last test, so <b>all jobs and keys in it are deleted</b>. It is never removed.
+     */
+    public NonetCluster orRunning() {
+        return new NonetCluster(topology, owner, true);
     }
 
     /**
@@ -89,53 +94,64 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         if (running != null) {
             return;
         }
+        ClassPath.check();
         RunSettings settings = RunSettings.of(System.getProperties());
         Clock clock = Clock.systemUTC();
-        settings.cluster()
-                .ifPresent(name -> LOG.warn("A NonetCluster does not use cluster {}; it launches its own", name));
+        Optional<String> attached = mayUseRunning ? settings.cluster() : Optional.empty();
+        if (!mayUseRunning) {
+            settings.cluster()
+                    .ifPresent(name -> LOG.warn(
+                            "This NonetCluster launches its own cluster; with orRunning() it would reset and use {}",
+                            name));
+        }
         ClusterRequest request = new ClusterRequest(
                 settings.withVersions(owner, topology, Set.of()),
-                true,
+                attached.isEmpty(),
                 false,
                 settings.keep().orElse(Keep.ON_FAILURE));
-        ClusterPool clusters = new ClusterPool(settings::docker, settings.workingDirectory(), clock, Optional.empty());
+        PoolUse use = PoolUse.open(settings, attached);
+        ClusterPool clusters = use.pool();
         RunRecord record = RunRecord.start(
                 settings.runs(),
                 "NonetCluster",
                 Optional.of("the tests of " + owner.getSimpleName()),
                 settings.seed(),
-                request.topology(),
+                clusters.actualTopology(request),
                 clusters.prepareImage(request),
                 "# run the tests that use the NonetCluster of " + owner.getName(),
                 clock);
-        Running started = new Running(new TestRun(record, request.keep()), clusters);
+        Running started = new Running(new TestRun(record, request.keep()), use);
         try {
+            record.timeline().addListener(new TestLog());
             clusters.lend(request, started.run());
             running = started;
             STARTED.add(this);
         } catch (RuntimeException | Error e) {
-            started.end(e);
+            try (use) {
+                started.run().finishTests(List.of(new TestFailure("the launch", owner, e)));
+            }
             throw e;
         }
     }
 
-    /** Removes the cluster; does nothing if it does not run. */
+    /** Removes the cluster if it has launched it; does nothing if it does not run. */
     @Override
     public void stop() {
         Running was = running;
         running = null;
         STARTED.remove(this);
-        List<FailedTest> own = failures.stream()
+        List<Optional<TestFailure>> own = ended.stream()
                 .filter(test -> users.isEmpty() || users.stream().anyMatch(test.id()::startsWith))
+                .map(EndedTest::failure)
                 .toList();
-        failures.clear();
+        ended.clear();
         users.clear();
         if (was != null) {
-            own.stream()
-                    .filter(test -> TestRun.isDefinite(test.failure()))
-                    .map(test -> Step.failed("test " + test.name(), Duration.ZERO, Story.reason(test.failure())))
-                    .forEach(was.run().timeline()::record);
-            was.end(TestRun.worst(own.stream().map(FailedTest::failure)));
+            try {
+                was.run().finishTests(TestFailure.ofOneRun(own));
+            } finally {
+                was.use().close();
+            }
         }
     }
 
@@ -148,13 +164,14 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     /** Called by Testcontainers after each test that used the cluster, or after the class if its tests share it. */
     @Override
     public void afterTest(TestDescription description, Optional<Throwable> throwable) {
-        throwable.ifPresent(failure -> failures.add(
-                new FailedTest(description.getTestId(), description.getFilesystemFriendlyName(), failure)));
+        throwable.ifPresent(failure -> ended.add(new EndedTest(
+                description.getTestId(),
+                Optional.of(new TestFailure(description.getFilesystemFriendlyName(), owner, failure)))));
     }
 
-    /** Tells all running clusters of a test that has failed. */
-    static void testFailed(String id, String name, Throwable failure) {
-        STARTED.forEach(cluster -> cluster.failures.add(new FailedTest(id, name, failure)));
+    /** Tells all running clusters of a test that has ended, with its failure unless it has passed. */
+    static void testEnded(String id, Supplier<Optional<TestFailure>> failure) {
+        STARTED.forEach(cluster -> cluster.ended.add(new EndedTest(id, failure.get())));
     }
 
     /**

@@ -5,39 +5,27 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.ClusterPlace;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.Provisioner;
-import io.nonet.cluster.RunRecord;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
-import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
-import java.lang.reflect.Method;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.EnumSet;
-import java.util.List;
+import java.lang.reflect.Constructor;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayName;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * A JUnit extension that gives each test a running cluster. Use {@link NonetTest}, or register it yourself with a topology built in
@@ -51,8 +39,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * }</pre>
  *
  * <ul>
- *   <li><b>Parameters:</b> constructors, tests, {@code @BeforeEach} and {@code @AfterEach} methods may take a {@link Cluster}, a
- *       {@link ConsulClient} and a {@link NomadClient} (of the first server), a {@link Story}, a {@link Timeline}, a
+ *   <li><b>Parameters:</b> constructors, tests and their lifecycle methods may take a {@link Cluster}, a
+ *       {@link ConsulClient} and a {@link NomadClient} (of any server), a {@link Story}, a {@link Timeline}, a
  *       {@link RunFolder}, a {@link Topology} and a {@link Random}, whose seed is recorded.
  *   <li><b>Shared clusters:</b> test classes with the same topology share one cluster, one test at a time. It is removed after the last
  *       class (of JUnit's launcher session; with Surefire and Failsafe 3.5.4 and later that is all classes of a fork), or when the
@@ -61,8 +49,10 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *   <li><b>Clean state:</b> before each test the cluster is reset. Only its own jobs, allocations, variables, keys, sessions, services
  *       and checks are left; all services run, all Nomad clients are eligible, and the cluster is ready. If the reset fails, the
  *       cluster is replaced with a new one, which is logged and recorded.
+ *   <li><b>Set-up for a class:</b> if a {@code @BeforeAll} method takes one of these parameters, the cluster is reset before that, and
+ *       not between the tests of the class. The same holds for a constructor that runs once for the class.
  *   <li><b>Records:</b> each test has a run folder with its {@code run.json}. Unless the test passes, the nodes' logs and state are
- *       saved there, too. The launch of a shared cluster is recorded with the first test that used it.
+ *       saved there, too, with {@code report.html}. The launch of a shared cluster is recorded with the first test that used it.
  *   <li><b>Failures:</b> without a container engine all tests fail at once, for the same reason; none is skipped.
  * </ul>
  *
@@ -83,24 +73,20 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *   <li>{@code nonet.ryuk}: {@code false} turns Testcontainers' Ryuk off
  * </ul>
  */
-public final class NonetExtension implements BeforeEachCallback, InvocationInterceptor, ParameterResolver {
+public final class NonetExtension
+        implements BeforeEachCallback, AfterAllCallback, TestWatcher, InvocationInterceptor, ParameterResolver {
     /** The types of parameters that tests may have, and where their values come from. */
     private static final Map<Class<?>, Function<TestSession, Object>> PARAMETERS = Map.of(
-            Cluster.class, session -> session.run().cluster(),
-            ConsulClient.class, session -> session.run().cluster().consul(),
-            NomadClient.class, session -> session.run().cluster().nomad(),
-            Story.class, session -> new Story(session.run().timeline()),
-            Timeline.class, session -> session.run().timeline(),
-            RunFolder.class, session -> session.run().folder(),
-            Topology.class, session -> session.run().cluster().topology(),
-            Random.class, session -> new Random(session.seed()));
+            Cluster.class, session -> session.run.cluster(),
+            ConsulClient.class, session -> session.run.cluster().consul(),
+            NomadClient.class, session -> session.run.cluster().nomad(),
+            Story.class, session -> new Story(session.run.timeline()),
+            Timeline.class, session -> session.run.timeline(),
+            RunFolder.class, session -> session.run.folder(),
+            Topology.class, session -> session.run.cluster().topology(),
+            Random.class, session -> new Random(session.seed));
 
-    private static final Namespace NAMESPACE = Namespace.create(NonetExtension.class);
-    /** Random seeds are below this limit, so that they are easy to type. */
-    private static final int SEED_LIMIT = 1_000_000;
-
-    /** What tests without {@link NonetTest} need. */
-    private final ClusterRequest defaultRequest;
+    private final TestSessions sessions;
 
     /** For {@link NonetTest}, which registers this extension. */
     NonetExtension() {
@@ -108,7 +94,7 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
     }
 
     private NonetExtension(Builder builder) {
-        this.defaultRequest = new ClusterRequest(builder.topology, builder.fresh, false, builder.keep);
+        this.sessions = new TestSessions(new ClusterRequest(builder.topology, builder.fresh, false, builder.keep));
     }
 
     /** A builder with the defaults: nine nodes, a shared cluster, attachments kept on failure. */
@@ -118,25 +104,36 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        // There is no afterEach: at the end of the test JUnit's store calls TestSession.close.
-        session(context);
+        sessions.start(context);
+    }
+
+    @Override
+    public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+        if (cause != null) {
+            sessions.failed(context, cause);
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        context.getExecutionException().ifPresent(failure -> sessions.failed(context, failure));
     }
 
     /** The dynamic tests of a factory share its run. JUnit does not tell the factory of their failures. */
     @Override
     public void interceptDynamicTest(
             Invocation<Void> test, DynamicTestInvocationContext dynamic, ExtensionContext context) throws Throwable {
+        TestSession factory = sessions.ofFactory(context);
         try {
             test.proceed();
+            factory.dynamicTestPassed();
         } catch (Throwable failure) {
-            requireNonNull(context.getStore(NAMESPACE).get(TestSession.class, TestSession.class))
-                    .failures()
-                    .add(failure);
+            factory.failed(context, failure);
             throw failure;
         }
     }
 
-    /** Lets the constructor of a test class use the same cluster as the test. */
+    /** Lets the constructor of a test class use the same cluster as the test. JUnit asks this from 5.12 on. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -150,133 +147,18 @@ public final class NonetExtension implements BeforeEachCallback, InvocationInter
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        if (context.getTestMethod().isEmpty()) {
-            throw new ParameterResolutionException("A " + type.getSimpleName()
-                    + " can only be injected for one test, because the cluster is reset before each test."
-                    + " Use a parameter of the test or of @BeforeEach, not of @BeforeAll, @AfterAll or a"
-                    + " constructor that runs once for the class.");
+        if (context.getTestMethod().isEmpty()
+                && parameter.getDeclaringExecutable() instanceof Constructor
+                && !context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))) {
+            throw new ParameterResolutionException(
+                    "A " + type.getSimpleName()
+                            + " in a test's constructor needs JUnit 5.12 or newer; with yours, make it a parameter of the test or of @BeforeEach.");
         }
-        return requireNonNull(PARAMETERS.get(type)).apply(session(context));
-    }
-
-    private TestSession session(ExtensionContext context) {
-        return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(TestSession.class, key -> beginTest(context), TestSession.class);
-    }
-
-    /** Begins the test's run and borrows a cluster, which is launched or reset first. If that fails, the run ends with the reason. */
-    private TestSession beginTest(ExtensionContext context) {
-        Class<?> test = context.getRequiredTestClass();
-        String method = context.getRequiredTestMethod().getName();
-        RunSettings settings = RunSettings.of(System.getProperties());
-        ClusterRequest request = request(context, settings);
-        ClusterPool clusters = clusterPool(context, settings);
-        if (!request.fresh()) {
-            // JUnit closes the result after the last test of the class.
-            classContext(context)
-                    .getStore(NAMESPACE)
-                    .getOrComputeIfAbsent(request.sharingKey(), clusters::retain, AutoCloseable.class);
+        if (parameter.getDeclaringExecutable().isAnnotationPresent(AfterAll.class) && !sessions.isSetUp(context)) {
+            throw new ParameterResolutionException(
+                    "@AfterAll would get a cluster that was just reset. Give @BeforeAll a Cluster parameter, too, or use @AfterEach.");
         }
-        long seed = settings.seed()
-                .orElseGet(() -> (long) ThreadLocalRandom.current().nextInt(SEED_LIMIT));
-        Topology topology = clusters.actualTopology(request);
-        RunRecord record = RunRecord.start(
-                settings.runs(),
-                test.getSimpleName() + "-" + method,
-                title(context),
-                Optional.of(seed),
-                topology,
-                clusters.prepareImage(request),
-                settings.repeatCommand(test, method, seed),
-                Clock.systemUTC());
-        TestRun run = new TestRun(record, request.keep());
-        RunObserver observer = context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(RunObserver.class))
-                .get(RunObserver.class, RunObserver.class);
-        if (observer != null) {
-            run.timeline()
-                    .addListener(observer.began(test, method, seed, run.folder().path()));
-        }
-        try {
-            AnnotationSupport.findAnnotation(test, Scenario.class)
-                    .ifPresent(scenario -> ClusterRequest.requireVersions(scenario, topology));
-            clusters.lend(request, run);
-            return new TestSession(context, run, seed, new CopyOnWriteArrayList<>());
-        } catch (RuntimeException | Error e) {
-            run.finish(e);
-            throw e;
-        }
-    }
-
-    /** The test's own name in words. One of several invocations of a method also has JUnit's name for it, such as {@code [2] green}. */
-    private static Optional<String> title(ExtensionContext context) {
-        Method method = context.getRequiredTestMethod();
-        Optional<String> written =
-                AnnotationSupport.findAnnotation(method, DisplayName.class).map(DisplayName::value);
-        boolean oneOfSeveral =
-                context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent();
-        return oneOfSeveral ? Optional.of(written.orElse(method.getName()) + " " + context.getDisplayName()) : written;
-    }
-
-    private ClusterRequest request(ExtensionContext context, RunSettings settings) {
-        Class<?> test = context.getRequiredTestClass();
-        Optional<NonetTest> annotation =
-                AnnotationSupport.findAnnotation(test, NonetTest.class, context.getEnclosingTestClasses());
-        ClusterRequest request =
-                annotation.map(found -> ClusterRequest.of(test, found)).orElse(defaultRequest);
-        Set<Agent> chosen = EnumSet.noneOf(Agent.class);
-        annotation.filter(found -> !found.consul().isEmpty()).ifPresent(found -> chosen.add(Agent.CONSUL));
-        annotation.filter(found -> !found.nomad().isEmpty()).ifPresent(found -> chosen.add(Agent.NOMAD));
-        // The command nonet scenario run has applied its topology file and its options already.
-        Topology given = context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(Topology.class))
-                .get(test, Topology.class);
-        return new ClusterRequest(
-                given == null ? settings.withVersions(test, request.topology(), chosen) : given,
-                request.fresh(),
-                request.moreServers(),
-                settings.keep().orElse(request.keep()),
-                request.needs().isEmpty()
-                        ? List.of()
-                        : Stream.concat(
-                                        request.needs().stream(),
-                                        ClusterRequest.needs(context.getRequiredTestMethod()).stream())
-                                .toList());
-    }
-
-    /** The pool of JUnit's launcher session. Surefire's forks run each class by a request of its own within that session. */
-    private static ClusterPool clusterPool(ExtensionContext context, RunSettings settings) {
-        Clock clock = Clock.systemUTC();
-        Path folder = settings.workingDirectory();
-        // A running cluster may be on another provider than the container engine.
-        Supplier<Provisioner> connect = () -> settings.cluster()
-                .flatMap(name -> ClusterPlace.find(name, folder, System.getenv(), clock))
-                .orElseGet(settings::docker);
-        return context.getStore(StoreScope.LAUNCHER_SESSION, NAMESPACE)
-                .getOrComputeIfAbsent(
-                        ClusterPool.class,
-                        key -> new ClusterPool(connect, folder, clock, settings.cluster()),
-                        ClusterPool.class);
-    }
-
-    /** The context of a test's class. It need not be the parent: there may be a test template in between. */
-    private static ExtensionContext classContext(ExtensionContext test) {
-        ExtensionContext context = test;
-        while (context.getTestMethod().isPresent()) {
-            context = context.getParent().orElseThrow();
-        }
-        return context;
-    }
-
-    /**
-     * A test with its run and its cluster. It is in JUnit's store, which closes it at the end of the test.
-     *
-     * @param failures of its dynamic tests
-     */
-    private record TestSession(ExtensionContext context, TestRun run, long seed, List<Throwable> failures)
-            implements AutoCloseable {
-        @Override
-        public void close() {
-            run.finish(TestRun.worst(Stream.concat(context.getExecutionException().stream(), failures.stream())));
-        }
+        return requireNonNull(PARAMETERS.get(type)).apply(sessions.of(context));
     }
 
     /** Builds an extension with a topology made in Java; not thread-safe. */

@@ -92,7 +92,7 @@ record RunSettings(
      * {@code {versions}} with the properties that choose its versions, each after a space.
      */
     String repeatCommand(Class<?> test, String method, long seed) {
-        String name = test.getName() + "#" + method;
+        String name = test.getName() + (method.isEmpty() ? "" : "#" + method);
         String scenario = scenarioName(test);
         String versions = Arrays.stream(Agent.values())
                 .flatMap(agent ->

@@ -16,11 +16,11 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.opentest4j.TestAbortedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,14 +86,36 @@ final class TestRun implements LaunchFailure {
      * Records the verdict, and saves the nodes' logs and state if the test failed or everything is kept. Then deletes the attachments that
      * are not to be kept, and gives the cluster back.
      *
-     * <p>The HTML page is made from the run file when all tests have ended: by {@code ScenarioRunner} for {@code nonet scenario run}, by
-     * {@code scenarios/pom.xml} for {@code mvn verify}, else by {@code nonet report}.
-     *
      * @param failure the test's exception; null if it passed
      */
     void finish(@Nullable Throwable failure) {
         try {
             recordEnd(failure);
+        } finally {
+            finished = true;
+            giveBack();
+        }
+    }
+
+    /** Ends the run of JUnit tests with the worst of their failures. Records the stack traces, and writes the page if one has failed. */
+    void finishTests(List<TestFailure> failures) {
+        Throwable worst = worst(failures.stream().map(TestFailure::thrown));
+        try {
+            failures.forEach(
+                    failure -> timeline().record(failure.observation(timeline().redaction())));
+        } finally {
+            finish(worst);
+        }
+        if (!failures.stream().allMatch(TestFailure::isAborted) && !ShutdownHook.isProcessEnding()) {
+            TestLog.showPage(folder());
+        }
+    }
+
+    /** Gives the cluster back, and leaves no record: JUnit makes an instance even for a test that is disabled. */
+    void cancel() {
+        try {
+            record.finish(Verdict.INCONCLUSIVE, "no test has run");
+            folder().delete();
         } finally {
             finished = true;
             giveBack();
@@ -132,10 +154,10 @@ final class TestRun implements LaunchFailure {
             return;
         }
         RunFinished result = result(failure);
-        boolean passed = result.verdict() == Verdict.PASSED;
+        boolean needsExplaining = result.verdict() != Verdict.PASSED && !TestFailure.isAbort(failure);
         // First, because saving logs and state takes seconds.
         record.finish(result.verdict(), result.reason());
-        if (!passed) {
+        if (needsExplaining) {
             LOG.warn(
                     "{} in {}: {}\n  Repeat it with: {}",
                     result.verdict(),
@@ -143,7 +165,7 @@ final class TestRun implements LaunchFailure {
                     timeline().redaction().apply(result.reason()),
                     record.command());
         }
-        if (!passed || keep()) {
+        if (needsExplaining || keep()) {
             saveEvidence();
         }
         if (keep()) {
@@ -158,7 +180,7 @@ final class TestRun implements LaunchFailure {
      */
     static @Nullable Throwable worst(Stream<Throwable> failures) {
         return failures.min(Comparator.comparing((Throwable failure) -> !isDefinite(failure))
-                        .thenComparing(TestAbortedException.class::isInstance))
+                        .thenComparing(TestFailure::isAbort))
                 .orElse(null);
     }
 
@@ -178,14 +200,14 @@ final class TestRun implements LaunchFailure {
         if (incomplete.isPresent()) {
             return new RunFinished(Verdict.INCONCLUSIVE, Story.reason(incomplete.get()));
         }
-        Verdict verdict = failure instanceof TestAbortedException
+        Verdict verdict = TestFailure.isAbort(failure)
                 ? Verdict.INCONCLUSIVE
                 : failure instanceof Judged judged ? judged.verdict() : Verdict.FAILED;
         return new RunFinished(verdict, Story.reason(failure));
     }
 
     /** An exception, those it suppressed, and their causes. The failure of another thread comes wrapped, often when that is closed. */
-    private static Stream<Throwable> withCauses(Throwable failure) {
+    static Stream<Throwable> withCauses(Throwable failure) {
         return Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
                 .flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause)
                         .limit(MOST_CAUSES));

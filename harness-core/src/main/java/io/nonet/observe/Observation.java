@@ -107,6 +107,22 @@ public sealed interface Observation {
     }
 
     /**
+     * {@code test-ended}: a JUnit test has ended with an exception.
+     *
+     * @param aborted whether JUnit counts it as skipped, as after an assumption that does not hold
+     * @param location the test's line, such as {@code ShopTest.java:18}; empty if the stack trace has none
+     */
+    @JsonTypeName("test-ended")
+    record TestEnded(String test, boolean aborted, Optional<String> location, String stackTrace)
+            implements Observation {
+        public TestEnded {
+            requireNonNull(test, "test");
+            requireNonNull(location, "location");
+            requireNonNull(stackTrace, "stackTrace");
+        }
+    }
+
+    /**
      * {@code run-finished}: the verdict, with its reason in one sentence; missing if the harness was killed.
      *
      * @param statesVerdict whether the reason says what the verdict means, so that a report need not say both; empty in runs of earlier

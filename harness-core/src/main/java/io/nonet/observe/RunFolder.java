@@ -183,6 +183,31 @@ public final class RunFolder {
         }
     }
 
+    /**
+     * Deletes the whole run, as that of a test that was never started. {@code latest} then points to the newest other one.
+     *
+     * @throws RunFileException if deleting fails
+     */
+    public synchronized void delete() {
+        keepAttachments = false;
+        discard();
+        Path runs = requireNonNull(path.getParent(), "parent");
+        try (Stream<Path> others = Files.list(runs)) {
+            Files.deleteIfExists(runFile());
+            Files.delete(path);
+            Optional<Path> newest = others.filter(
+                            other -> !other.endsWith(LATEST) && Files.exists(other.resolve(RUN_FILE)))
+                    .max(Comparator.naturalOrder());
+            if (newest.isPresent()) {
+                setLatest(runs, newest.get(), Files::createSymbolicLink);
+            } else {
+                Files.deleteIfExists(runs.resolve(LATEST));
+            }
+        } catch (IOException e) {
+            throw new RunFileException(path, "can't delete the run: " + FileErrors.reason(e), e);
+        }
+    }
+
     private static Path createUnique(Path runs, String stem) throws IOException {
         Path folder = runs.resolve(stem);
         for (int number = 2; ; number++) {

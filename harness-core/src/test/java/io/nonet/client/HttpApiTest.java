@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +42,31 @@ class HttpApiTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HttpApi.at(URI.create(base), AGENT.tls()))
                 .withMessageEndingWith("found " + base);
+    }
+
+    @Test
+    void aWriteGoesOnToTheNextAgentIfTheFirstRefuses() throws IOException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            URI down = URI.create("https://127.0.0.1:" + closed.getLocalPort());
+            AGENT.answers("true");
+            HttpApi.atFirstOf(() -> List.of(down, AGENT.api().base()), AGENT.tls())
+                    .put("/v1/kv/a")
+                    .send();
+        }
+        assertThat(AGENT.asked()).isEqualTo("PUT /v1/kv/a");
+    }
+
+    @Test
+    void onlyAReadIsRepeatedAtTheNextAgentAfterItWasSent() {
+        try (TestingAgent first = new TestingAgent()) {
+            HttpApi either = HttpApi.atFirstOf(() -> List.of(first.base(), AGENT.base()), AGENT.tls());
+            first.answers(BROKEN).answers(BROKEN);
+            AGENT.answers("1").answers("2");
+
+            assertThat(either.get("/v1/kv/a").send().text()).isEqualTo("1");
+            assertThatThrownBy(() -> either.put("/v1/kv/a").send()).isInstanceOf(ApiUnreachableException.class);
+        }
     }
 
     @Test

@@ -18,7 +18,7 @@ class FileArchiveTest {
 
         List<String> found = new ArrayList<>();
         try (TarArchiveInputStream tar = new TarArchiveInputStream(FileArchive.ofFolder(folder))) {
-            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+            for (var entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
                 found.add(entry.getName() + " " + tar.readAllBytes().length);
             }
         }

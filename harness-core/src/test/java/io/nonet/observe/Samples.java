@@ -94,6 +94,7 @@ final class Samples {
                     Optional.empty(),
                     List.of(),
                     List.of(new JobTried.Advice("update", "why", "update {}"))),
+            new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
             new Observation.RoundRecorded("killed-task", Map.of("jobs", List.of(Map.of("file", "web.nomad")))),
             new Fault(
                     "cut-1", "partition", List.of("consul-0>consul-1:8300"), FaultStage.HEAL_PROVED, Optional.empty()),

@@ -181,7 +181,7 @@ public record Comparison(RunReport before, RunReport after, List<Difference> dif
     private static void add(ObjectNode json, RunReport run) {
         json.put("runId", run.started().runId())
                 .put("name", run.started().name())
-                .put("verdict", run.ending().word());
+                .put("verdict", run.ending().verdictWord());
         run.started().versions().forEach(json.putObject("versions")::put);
     }
 

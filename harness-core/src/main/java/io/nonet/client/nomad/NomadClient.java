@@ -5,6 +5,7 @@ import io.nonet.client.MutualTls;
 import io.nonet.client.UnexpectedAnswerException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,9 +34,14 @@ public final class NomadClient {
         return new NomadClient(named(HttpApi.at(base, tls)));
     }
 
-    /** A client for an agent whose address may change, as it does when its machine restarts; {@code base} is called before each call. */
+    /** A client for an agent whose address may change; {@code base} is called before each call. */
     public static NomadClient at(Supplier<URI> base, MutualTls tls) {
         return new NomadClient(named(HttpApi.at(base, tls)));
+    }
+
+    /** A client for the first of several agents that can be reached; see {@link HttpApi#atFirstOf}. */
+    public static NomadClient atFirstOf(Supplier<List<URI>> bases, MutualTls tls) {
+        return new NomadClient(named(HttpApi.atFirstOf(bases, tls)));
     }
 
     /** The same client with another timeout per call than 10 s. */

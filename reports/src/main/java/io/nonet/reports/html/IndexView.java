@@ -39,7 +39,7 @@ public record IndexView(String title, List<Row> rows, List<String> problems) {
 
     /** The result in a sentence, such as {@code All 42 runs passed.} or {@code 2 failed, 40 passed.} */
     public String outcome() {
-        if (worst().equals("passed")) {
+        if (worst().equals("passed") && rows.stream().allMatch(row -> row.run().passed())) {
             return rows.size() == 1 ? "The run passed." : "All " + rows.size() + " runs passed.";
         }
         String unreadable = problems.isEmpty() ? "" : ", " + problems.size() + " without a report";

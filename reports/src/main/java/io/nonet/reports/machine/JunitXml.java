@@ -25,7 +25,7 @@ import javax.xml.stream.XMLStreamWriter;
  * Writes runs as JUnit XML, like Surefire: a {@code testsuite} for each test class, a {@code testcase} for each run.
  *
  * <p>A failed run has a {@code failure}. An inconclusive, vacuous, unsupported or incomplete run has an {@code error}, because
- * tools count {@code skipped} tests as good.
+ * tools count {@code skipped} tests as good. Only a test that JUnit has skipped is skipped here.
  */
 public final class JunitXml {
     /** The name of a run, {@code Class-method}. For other names, both the class and the method are the whole name. */
@@ -77,8 +77,9 @@ public final class JunitXml {
     private static void suite(XMLStreamWriter xml, String name, List<RunReport> runs) throws XMLStreamException {
         long failures = runs.stream().filter(JunitXml::failed).count();
         long passed = runs.stream().filter(RunReport::passed).count();
+        long skipped = runs.stream().filter(run -> run.ending().skipped()).count();
         long nanos = runs.stream().mapToLong(RunReport::endNanos).sum();
-        startSuite(xml, name, nanos, runs.size(), runs.size() - failures - passed, failures);
+        startSuite(xml, name, nanos, runs.size(), runs.size() - failures - passed - skipped, skipped, failures);
         for (RunReport run : runs) {
             test(xml, run);
         }
@@ -86,7 +87,7 @@ public final class JunitXml {
     }
 
     private static void unreadable(XMLStreamWriter xml, List<UnreadableRun> runs) throws XMLStreamException {
-        startSuite(xml, UnreadableRun.WORD, 0, runs.size(), runs.size(), 0);
+        startSuite(xml, UnreadableRun.WORD, 0, runs.size(), runs.size(), 0, 0);
         for (UnreadableRun run : runs) {
             startTest(xml, run.name(), 0);
             xml.writeStartElement("error");
@@ -98,14 +99,15 @@ public final class JunitXml {
         xml.writeEndElement();
     }
 
-    private static void startSuite(XMLStreamWriter xml, String name, long nanos, int tests, long errors, long failures)
+    private static void startSuite(
+            XMLStreamWriter xml, String name, long nanos, int tests, long errors, long skipped, long failures)
             throws XMLStreamException {
         xml.writeStartElement("testsuite");
         attribute(xml, "name", name);
         attribute(xml, "time", Words.plainSeconds(nanos));
         attribute(xml, "tests", Integer.toString(tests));
         attribute(xml, "errors", Long.toString(errors));
-        attribute(xml, "skipped", "0");
+        attribute(xml, "skipped", Long.toString(skipped));
         attribute(xml, "failures", Long.toString(failures));
     }
 
@@ -118,7 +120,10 @@ public final class JunitXml {
 
     private static void test(XMLStreamWriter xml, RunReport run) throws XMLStreamException {
         startTest(xml, run.started().name(), run.endNanos());
-        if (!run.passed()) {
+        if (run.ending().skipped()) {
+            xml.writeEmptyElement("skipped");
+            attribute(xml, "message", run.ending().reason());
+        } else if (!run.passed()) {
             xml.writeStartElement(failed(run) ? "failure" : "error");
             attribute(xml, "message", Narrative.of(run).outcome());
             attribute(xml, "type", run.ending().word());

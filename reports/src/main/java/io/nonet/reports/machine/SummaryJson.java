@@ -48,13 +48,16 @@ public final class SummaryJson {
                 .put("schema", "nonet-summary/1")
                 .put("runId", started.runId())
                 .put("name", started.name())
-                .put("verdict", run.ending().word())
+                .put("verdict", run.ending().verdictWord())
                 .put("reason", run.ending().reason())
                 .put("complete", run.ending().complete())
                 .put("lines", run.ending().lastLine())
                 .put("cutOff", run.ending().cutOff())
                 .put("startedAt", started.startedAt().toString())
                 .put("seconds", run.endNanos() / NANOS);
+        if (run.ending().skipped()) {
+            json.put("skipped", true);
+        }
         started.seed().ifPresent(seed -> json.put("seed", seed));
         json.put("command", started.command());
         json.set("nodes", MAPPER.valueToTree(started.nodes()));

@@ -21,6 +21,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,6 +55,7 @@ final class RunLog {
     /** Beyond this size the reasons are shortened, so that there is room for more failures. */
     private static final int MAX_BYTES_IN_FULL = 30_000;
 
+    private static final int MAX_REASON = 2000;
     private static final int MAX_BRIEF_REASON = 200;
     private static final int FAILURE_MARKUP_BYTES = 220;
 
@@ -132,6 +135,8 @@ final class RunLog {
         } else if (seen instanceof RunFinished finished) {
             Kind kind = finished.verdict() == Verdict.PASSED ? Kind.STEP : Kind.FAILURE;
             return new Entry(nanos, kind, RUN, Words.of(finished.verdict()) + ": " + finished.reason());
+        } else if (seen instanceof TestEnded test) {
+            return new Entry(nanos, test.aborted() ? Kind.STEP : Kind.FAILURE, RUN, words(test));
         } else if (seen instanceof Placed placed) {
             return new Entry(nanos, Kind.STEP, RUN, "cluster on " + placed.where());
         } else if (seen instanceof Phase phase) {
@@ -197,13 +202,33 @@ final class RunLog {
             addFailure(nanos, what, promised.must() + "; seen: " + promised.saw());
         } else if (seen instanceof JobTried tried && tried.verdict() == Verdict.FAILED) {
             addFailure(nanos, "the job did not survive: " + tried.disturbance(), tried.reason());
+        } else if (seen instanceof TestEnded test) {
+            addInFull(nanos, words(test), test.stackTrace());
         } else if (seen instanceof RunFinished finished && finished.verdict() != Verdict.PASSED && failures.isEmpty()) {
             // Usually the run ended because of a failure that is already listed.
             addFailure(nanos, ENDED, finished.reason());
         }
     }
 
+    private static String words(TestEnded test) {
+        // Its simple name and its message, in one line.
+        String exception = test.stackTrace()
+                .lines()
+                .takeWhile(line -> !line.startsWith("\t"))
+                .collect(Collectors.joining(" "))
+                .replaceFirst("^[\\w.]*\\.", "")
+                .replaceAll("\\s+", " ")
+                .strip();
+        return test.test()
+                + (test.aborted() ? " was skipped" : " failed")
+                + test.location().map(line -> " at " + line).orElse("") + ": " + exception;
+    }
+
     private void addFailure(long nanos, String what, String why) {
+        addInFull(nanos, what, Words.shortened(why, MAX_REASON));
+    }
+
+    private void addInFull(long nanos, String what, String why) {
         if (failureTimes.size() < MAX_FAILURES) {
             failureTimes.add(nanos);
         }

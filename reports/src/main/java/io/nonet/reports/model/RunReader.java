@@ -15,6 +15,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
@@ -76,6 +77,7 @@ public final class RunReader {
     private @Nullable TimedObservation<?> first;
     private @Nullable Placed placed;
     private @Nullable RunFinished finished;
+    private boolean isAborted;
     private long lastNanos;
 
     private final Map<CheckKey, CheckResult> checks = new LinkedHashMap<>();
@@ -143,6 +145,8 @@ public final class RunReader {
             first = seen;
         } else if (seen.observation() instanceof RunFinished end) {
             finished = end;
+        } else if (seen.observation() instanceof TestEnded test) {
+            isAborted = test.aborted();
         } else if (seen.observation() instanceof Placed here) {
             placed = here;
         } else if (seen.observation() instanceof Request request) {
@@ -262,7 +266,7 @@ public final class RunReader {
         return new RunReport(
                 (RunStarted) beginning.observation(),
                 Optional.ofNullable(placed),
-                Ending.of(Optional.ofNullable(finished), end),
+                Ending.of(Optional.ofNullable(finished), end, isAborted),
                 lastNanos,
                 lanes(),
                 List.copyOf(faults.values()),

@@ -57,7 +57,7 @@ public record RunReport(
         LeftOut leftOut,
         List<String> attachments) {
     private static final List<String> VERDICTS =
-            List.of("failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed");
+            List.of("failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", "skipped");
 
     /** Runs that did not pass come first. */
     public static final Comparator<RunReport> WORST_FIRST =
@@ -191,14 +191,24 @@ public record RunReport(
      * @param cutOff whether the last line is incomplete
      */
     public record Ending(
-            Optional<Verdict> verdict, String reason, boolean statesVerdict, int lastLine, boolean cutOff) {
+            Optional<Verdict> verdict,
+            String reason,
+            boolean statesVerdict,
+            int lastLine,
+            boolean cutOff,
+            boolean skipped) {
         private static final int MAX_REASON = 2000;
 
         public Ending {
             reason = Words.shortened(reason, MAX_REASON);
         }
 
-        static Ending of(Optional<RunFinished> finished, RunFileEnd end) {
+        /** Of a run that JUnit did not count as skipped. */
+        public Ending(Optional<Verdict> verdict, String reason, boolean statesVerdict, int lastLine, boolean cutOff) {
+            this(verdict, reason, statesVerdict, lastLine, cutOff, false);
+        }
+
+        static Ending of(Optional<RunFinished> finished, RunFileEnd end, boolean isAborted) {
             Optional<RunFinished> last = finished.filter(seen -> !end.cutOff());
             String where = end.cutOff()
                     ? "the run file is cut off in line " + end.lines() + ": Nonet was killed while it wrote"
@@ -206,7 +216,13 @@ public record RunReport(
                             + ", before the end of the run: Nonet was killed, or is still running";
             String reason = last.map(RunFinished::reason).orElse(where);
             boolean statesVerdict = last.flatMap(RunFinished::statesVerdict).orElse(false);
-            return new Ending(last.map(RunFinished::verdict), reason, statesVerdict, end.lines(), end.cutOff());
+            return new Ending(
+                    last.map(RunFinished::verdict),
+                    reason,
+                    statesVerdict,
+                    end.lines(),
+                    end.cutOff(),
+                    isAborted && last.isPresent());
         }
 
         public boolean complete() {
@@ -214,6 +230,11 @@ public record RunReport(
         }
 
         public String word() {
+            return skipped ? "skipped" : verdictWord();
+        }
+
+        /** For the formats with a fixed set of verdicts, in which a skipped test is inconclusive. */
+        public String verdictWord() {
             return verdict.map(Words::of).orElse("incomplete");
         }
     }
@@ -267,7 +288,9 @@ public record RunReport(
      * @param why shortened if it is long; may be empty; untrusted text
      */
     public record Failure(long nanos, String what, String why) {
-        private static final int MAX_LENGTH = 2000;
+        /** Enough for a stack trace. */
+        private static final int MAX_LENGTH = 12_000;
+
         private static final int MAX_WHAT = 300;
 
         public Failure {

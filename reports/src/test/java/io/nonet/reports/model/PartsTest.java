@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class PartsTest {
     @Test
     void aRecordThatIsCutOffIsIncompleteEvenWithAVerdict() {
-        Ending ending = Ending.of(Optional.of(new RunFinished(Verdict.PASSED, "all held")), new RunFileEnd(7, true));
+        Ending ending =
+                Ending.of(Optional.of(new RunFinished(Verdict.PASSED, "all held")), new RunFileEnd(7, true), false);
         assertThat(ending.complete()).isFalse();
         assertThat(ending.word()).isEqualTo("incomplete");
         assertThat(ending.reason()).contains("cut off in line 7");

@@ -43,6 +43,27 @@ public final class Pkcs12 {
         }
     }
 
+    /**
+     * Packs the certificates of one or more CAs into a trust store for Java.
+     *
+     * @throws PkiException if the text has anything else
+     */
+    public static byte[] trusting(String caCertificatesPem, char[] password) {
+        try {
+            var store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            for (Certificate authority : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(caCertificatesPem.getBytes(US_ASCII)))) {
+                store.setCertificateEntry("ca-" + store.size(), authority);
+            }
+            var bytes = new ByteArrayOutputStream();
+            store.store(bytes, password);
+            return bytes.toByteArray();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new PkiException("making a trust store", e);
+        }
+    }
+
     private static Certificate certificate(String pem) throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(pem.getBytes(US_ASCII)));

@@ -1,0 +1,71 @@
+package io.nonet.junit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.client.ClientException;
+import io.nonet.client.HttpApi;
+import io.nonet.client.MutualTls;
+import io.nonet.client.RaftServer;
+import io.nonet.cluster.Access;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.topology.NodeSpec;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Halves the reset after a long partition. Autopilot has removed the server that was away, and gives it its vote back only after 10 s of
+ * good health, at a check that it makes every 10 s. This turns the first of these off, until it is closed.
+ *
+ * <p>Only for a cluster that is removed if its reset fails, since the setting may then stay.
+ */
+final class QuickVotes implements AutoCloseable {
+    private static final String SETTINGS = "/v1/operator/autopilot/configuration";
+
+    private final Cluster cluster;
+    private final Map<HttpApi, ObjectNode> before = new HashMap<>();
+
+    QuickVotes(Cluster cluster) {
+        this.cluster = cluster;
+        cluster.systems().stream().filter(system -> system.servers().size() > 1).forEach(this::hurry);
+    }
+
+    private void hurry(AgentSystem system) {
+        try {
+            NodeSpec leader = system.majorityLeader();
+            if (system.configuration(leader).servers().stream()
+                            .filter(RaftServer::voter)
+                            .count()
+                    == system.servers().size()) {
+                return;
+            }
+            Access access = cluster.directory().read();
+            HttpApi api = HttpApi.at(system.url(leader), MutualTls.client(access.operator(), access.caCertificatePem()))
+                    .withHeader(
+                            "X-" + system.agent().title() + "-Token",
+                            cluster.operatorToken(system.agent()).orElse(""));
+            ObjectNode settings = api.get(SETTINGS).send().as(ObjectNode.class);
+            before.put(api, settings);
+            api.put(SETTINGS)
+                    .json(settings.deepCopy().put("ServerStabilizationTime", "0s"))
+                    .send();
+            // Until then a server that was removed knows no leader, and holds each call of the reset for 7 s.
+            system.servers().stream()
+                    .filter(server -> !server.equals(leader))
+                    .forEach(server -> system.join(server, leader));
+        } catch (NoAgreedLeaderException | ClientException | MachineException e) {
+            // The reset waits for the cluster anyway, and says what is wrong.
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            before.forEach((api, settings) -> api.put(SETTINGS).json(settings).send());
+        } catch (ClientException e) {
+            throw new ClusterReset.StateNotRestoredException(
+                    cluster.name(), "could not be restored: " + e.getMessage(), e);
+        }
+    }
+}

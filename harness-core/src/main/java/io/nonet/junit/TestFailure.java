@@ -1,0 +1,85 @@
+package io.nonet.junit;
+
+import io.nonet.observe.Observation.TestEnded;
+import io.nonet.observe.Redaction;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * The exception with which a JUnit test has ended.
+ *
+ * @param testClass the class whose line is looked for
+ */
+record TestFailure(String test, Class<?> testClass, Throwable thrown) {
+    /** The frames between a test and the build tool, which are the same for all tests. */
+    private static final Pattern OF_THE_RUNNER = Pattern.compile(
+            "\\s+(\\.\\.\\. \\d+ more|at (\\S*/)?(org\\.junit|org\\.apache\\.maven|(worker\\.)?org\\.gradle|com\\.intellij"
+                    + "|jdk\\.internal\\.reflect|java\\.lang\\.reflect|java\\.util\\.stream|java\\.util\\.[\\w$]+\\.forEach).*)");
+    /** A line of the run file has a limit, and an assertion may print a whole collection. */
+    private static final int LONGEST_LINE = 2000;
+
+    private static final int MOST_LINES = 200;
+
+    /**
+     * The failures that count for tests with one run. That is skipped only if all of them were.
+     *
+     * @param results empty for a test that has passed
+     */
+    static List<TestFailure> ofOneRun(List<Optional<TestFailure>> results) {
+        boolean areAllSkipped = results.stream()
+                .allMatch(result -> result.filter(TestFailure::isAborted).isPresent());
+        return results.stream()
+                .flatMap(Optional::stream)
+                .filter(failure -> areAllSkipped || !failure.isAborted())
+                .toList();
+    }
+
+    boolean isAborted() {
+        return isAbort(thrown);
+    }
+
+    /** AssertJ throws the exception of JUnit 4 if that is on the class path, as it is with Testcontainers 1. */
+    static boolean isAbort(@Nullable Throwable thrown) {
+        return thrown instanceof TestAbortedException
+                || (thrown != null
+                        && thrown.getClass()
+                                .getName()
+                                .matches("org\\.junit\\.(internal\\.)?AssumptionViolatedException"));
+    }
+
+    TestEnded observation(Redaction redaction) {
+        StringWriter whole = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(whole));
+        String stackTrace = redaction
+                .apply(whole.toString())
+                .lines()
+                .filter(OF_THE_RUNNER.asMatchPredicate().negate())
+                .limit(MOST_LINES)
+                .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "…" : line)
+                .collect(Collectors.joining("\n"));
+        return new TestEnded(test, isAborted(), location(), stackTrace);
+    }
+
+    /** That of a time-out is in the exception that it has suppressed. */
+    private Optional<String> location() {
+        Set<String> own = new HashSet<>();
+        for (Class<?> type = testClass; type != null && type != Object.class; type = type.getSuperclass()) {
+            own.add(type.getNestHost().getName());
+        }
+        return TestRun.withCauses(thrown)
+                .flatMap(one -> Arrays.stream(one.getStackTrace()))
+                .filter(frame ->
+                        own.contains(frame.getClassName().replaceFirst("\\$.*", "")) && frame.getLineNumber() > 0)
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .findFirst();
+    }
+}

@@ -1,0 +1,70 @@
+package io.nonet.junit;
+
+import io.nonet.cluster.Cluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** A test or a test class, with its run and its cluster. It is in JUnit's store, which closes it at their end. */
+final class TestSession implements AutoCloseable {
+    final TestRun run;
+    final long seed;
+
+    private final ExtensionContext context;
+    private final boolean isObserved;
+    /** Of the test and its dynamic tests; empty for one of those that has passed. */
+    private final List<Optional<TestFailure>> results = new CopyOnWriteArrayList<>();
+    /** For the tests of a class, which take turns. */
+    private final Semaphore inUse = new Semaphore(1, true);
+
+    private volatile boolean hasStarted;
+
+    /** @param isObserved whether a {@link RunObserver} shows the progress and makes the reports */
+    TestSession(ExtensionContext context, TestRun run, long seed, boolean isObserved) {
+        this.context = context;
+        this.run = run;
+        this.seed = seed;
+        this.isObserved = isObserved;
+        this.hasStarted = context.getTestMethod().isEmpty();
+    }
+
+    /** Notes that JUnit runs the test. Until then it may turn out to be disabled. */
+    void start() {
+        hasStarted = true;
+    }
+
+    void failed(ExtensionContext test, Throwable failure) {
+        results.add(Optional.of(new TestFailure(test.getDisplayName(), context.getRequiredTestClass(), failure)));
+    }
+
+    void dynamicTestPassed() {
+        results.add(Optional.empty());
+    }
+
+    /** Lends the cluster of this class to one of its tests, without a reset. What the set-up has kept of it records in that test's run. */
+    void lend(TestRun test) {
+        inUse.acquireUninterruptibly();
+        Cluster cluster = run.cluster();
+        cluster.recordOn(test.timeline());
+        test.use(cluster, () -> {
+            cluster.recordOn(run.timeline());
+            inUse.release();
+        });
+        new ClusterReset(cluster).recover();
+    }
+
+    @Override
+    public void close() {
+        context.getExecutionException().ifPresent(failure -> failed(context, failure));
+        List<TestFailure> failures = TestFailure.ofOneRun(results);
+        if (!hasStarted && failures.isEmpty()) {
+            run.cancel();
+        } else if (isObserved) {
+            run.finish(TestRun.worst(failures.stream().map(TestFailure::thrown)));
+        } else {
+            run.finishTests(failures);
+        }
+    }
+}
