@@ -23,6 +23,12 @@
             <groupId>io.nonet</groupId>
             <artifactId>nonet-chaos</artifactId>
         </dependency>
+        <!-- For the page of a failed test. -->
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-reports</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>

@@ -10,6 +10,10 @@
     <name>Nonet pipeline</name>
     <description>Takes job files and the jobs of nonet.yaml to their findings, for the command line. It has no API.</description>
 
+    <properties>
+        <documentationPhase>${programDocumentationPhase}</documentationPhase>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.nonet</groupId>

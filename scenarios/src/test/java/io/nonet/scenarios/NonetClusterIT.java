@@ -2,7 +2,9 @@ package io.nonet.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetCluster;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
@@ -23,5 +25,25 @@ class NonetClusterIT {
         NONET.cluster().consul().kv().put("key", "value");
 
         assertThat(NONET.cluster().consul().kv().get("key")).isPresent();
+    }
+
+    @Test
+    void anotherUsesItOnlyIfItAsksForARunningOne() {
+        Cluster running = NONET.cluster();
+        running.consul().kv().put("precious", "data");
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("nonet.cluster", running.name());
+        try (NonetCluster own = NonetCluster.of(SmallTopology.WITHOUT_CLIENTS);
+                NonetCluster attached = own.orRunning()) {
+            own.start();
+            assertThat(own.cluster().name()).isNotEqualTo(running.name());
+            assertThat(running.consul().kv().get("precious")).isPresent();
+
+            attached.start();
+            assertThat(attached.cluster().name()).isEqualTo(running.name());
+        } finally {
+            System.setProperties(before);
+        }
+        assertThat(running.readiness().problems()).isEmpty();
     }
 }

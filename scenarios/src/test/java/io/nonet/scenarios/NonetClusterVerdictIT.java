@@ -33,7 +33,8 @@ class NonetClusterVerdictIT {
         List<Path> runs = run(Shared.class);
 
         assertThat(runs).map(NonetClusterVerdictIT::end).containsExactly(new RunFinished(Verdict.FAILED, "on purpose"));
-        assertThat(runs.get(0).resolve("run.json")).content().contains("test fails()");
+        assertThat(runs.get(0).resolve("run.json")).content().contains("fails()", "NonetClusterVerdictIT.java:");
+        assertThat(runs.get(0).resolve("report.html")).exists();
         assertThat(runs.get(0).resolve("nodes")).isNotEmptyDirectory();
     }
 

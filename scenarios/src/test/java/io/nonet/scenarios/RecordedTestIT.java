@@ -8,12 +8,16 @@ import static org.junit.platform.testkit.engine.EventConditions.test;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
+import io.nonet.junit.NonetTest;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.RecordedRun;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Verdict;
+import io.nonet.reports.ReportFormat;
+import io.nonet.reports.model.RunReader;
+import io.nonet.topology.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +25,19 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
@@ -46,7 +56,8 @@ class RecordedTestIT {
         System.setProperty("nonet.runs", folder.resolve("runs").toString());
         try {
             events = EngineTestKit.engine("junit-jupiter")
-                    .selectors(selectClass(AllSorts.class))
+                    .selectors(
+                            selectClass(AllSorts.class), selectClass(WithSetUp.class), selectClass(CannotStart.class))
                     .execute()
                     .testEvents();
         } finally {
@@ -87,7 +98,40 @@ class RecordedTestIT {
     }
 
     @Test
-    void anAbortedTestIsInconclusive() {
+    void aFailedTestHasAPageWithItsLineAndStackTrace() {
+        assertThat(folder("fails").resolve("report.html"))
+                .content()
+                .containsPattern("at RecordedTestIT.java:\\d+")
+                .contains("AllSorts.fails(");
+    }
+
+    @Test
+    void aTestThatFailsBeforeItAsksForAClusterHasAReport() {
+        assertThat(folder("passes").getParent()).isDirectoryRecursivelyContaining("glob:**CannotStart-any/report.html");
+    }
+
+    @Test
+    void theSourceOfArgumentsMayTakeTheCluster() {
+        assertThat(verdict(run("consul-0"))).isEqualTo(Verdict.PASSED);
+    }
+
+    @Test
+    void aDisabledTestLeavesNoRun() {
+        assertThat(folder("passes").getParent()).isDirectoryNotContaining("glob:**isDisabled");
+    }
+
+    @Test
+    void theSetUpOfAClassLastsAndRecordsInTheRunOfEachTest() {
+        for (String test : List.of("repetition 1", "repetition 2")) {
+            assertThat(verdict(run(test))).isEqualTo(Verdict.PASSED);
+            assertThat(folder(test).resolve("run.json")).content().contains("echo " + test);
+        }
+    }
+
+    @Test
+    void anAbortedTestIsInconclusiveAndReportedAsSkipped() {
+        assertThat(ReportFormat.JUNIT.text(RunReader.read(folder("isAborted").resolve("run.json"))))
+                .contains("<skipped", "errors=\"0\"");
         assertThat(verdict(run("isAborted"))).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
@@ -136,6 +180,7 @@ class RecordedTestIT {
     }
 
     /** Maven does not run this class; {@link #runAllTests} does. */
+    @TestMethodOrder(MethodOrderer.MethodName.class)
     static class AllSorts {
         @RegisterExtension
         static final NonetExtension NONET =
@@ -157,6 +202,20 @@ class RecordedTestIT {
         void fails() {
             FOLDERS.put("fails", folder.path());
             assertThat("found").isEqualTo("expected");
+        }
+
+        @Test
+        @Disabled("to show that it leaves no run")
+        void isDisabled() {}
+
+        static List<NodeSpec> nodes(Cluster cluster) {
+            return cluster.topology().nodes();
+        }
+
+        @ParameterizedTest
+        @MethodSource("nodes")
+        void visits(NodeSpec node) {
+            FOLDERS.put(node.name(), folder.path());
         }
 
         @TestFactory
@@ -183,5 +242,36 @@ class RecordedTestIT {
             FOLDERS.put("isVacuous", folder.path());
             story.premise("there was traffic", () -> assertThat(0).isPositive());
         }
+    }
+
+    static class WithSetUp {
+        @RegisterExtension
+        static final NonetExtension NONET =
+                NonetExtension.builder().topology(SmallTopology.WITHOUT_CLIENTS).build();
+
+        private static Cluster kept;
+
+        @BeforeAll
+        static void setUp(Cluster cluster) {
+            kept = cluster;
+            cluster.consul().kv().put("set", "up");
+        }
+
+        @RepeatedTest(value = 2, name = "repetition {currentRepetition}")
+        void findsIt(TestInfo test, RunFolder folder) {
+            FOLDERS.put(test.getDisplayName(), folder.path());
+            kept.shell(kept.topology().nodes().get(0)).run("echo " + test.getDisplayName());
+            assertThat(kept.consul().kv().keys("")).containsExactly("set");
+        }
+    }
+
+    @NonetTest
+    static class CannotStart {
+        CannotStart() {
+            throw new IllegalStateException("on purpose");
+        }
+
+        @Test
+        void any() {}
     }
 }

@@ -3,16 +3,22 @@ package io.nonet.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.Injection;
+import io.nonet.client.RaftServer;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.NonetTest;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -47,6 +53,15 @@ class SharedClusterIT {
     void isRemovedWhenTheNextClassNeedsAnotherTopology() {
         assertThat(USED.get(Third.class)).isEqualTo(USED.get(Second.Inner.class));
         assertThat(RUNNING.get(Third.class)).contains(USED.get(Third.class)).doesNotContain(USED.get(Second.class));
+    }
+
+    @Test
+    void isResetAfterAutopilotHasRemovedAServer() {
+        EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(LosesAVoter.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(tests -> tests.succeeded(2));
     }
 
     private static void recordClusters(Class<?> test, Cluster cluster) {
@@ -90,6 +105,33 @@ class SharedClusterIT {
         @Test
         void runs(Cluster cluster) {
             recordClusters(Third.class, cluster);
+        }
+    }
+
+    @NonetTest(layout = "three")
+    static class LosesAVoter {
+        @RepeatedTest(2)
+        void beginsWithAllVotesAndAutopilotAsItWas(Cluster cluster, RepetitionInfo repetition) {
+            NodeSpec leader = cluster.leaders().consul();
+            assertThat(cluster.consul().operator().raftConfiguration().servers())
+                    .hasSize(3)
+                    .allMatch(RaftServer::voter);
+            assertThat(cluster.shell(leader).run("consul operator autopilot get-config"))
+                    .contains("ServerStabilizationTime = 10s");
+            assertThat(USED.computeIfAbsent(LosesAVoter.class, any -> cluster.name()))
+                    .isEqualTo(cluster.name());
+            if (repetition.getCurrentRepetition() == 1) {
+                Injection cut = Chaos.on(cluster).isolate(leader);
+                try (cut) {
+                    Polling.await("its removal from Raft", Polling.READY_AGAIN)
+                            .until(() -> cluster.consul()
+                                            .operator()
+                                            .raftConfiguration()
+                                            .servers()
+                                            .size()
+                                    == 2);
+                }
+            }
         }
     }
 }

@@ -365,7 +365,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
                 + HumanText.seconds(cluster.timeline().since(start)));
     }
 
-    /** The local address of an agent of each node. Its port changes when the machine is started again. */
+    /** The local address of an agent of each node. In a cluster of an earlier release, its port changes when the machine is started again. */
     private Map<String, URI> addresses() {
         Map<String, URI> addresses = new LinkedHashMap<>();
         cluster.machines()

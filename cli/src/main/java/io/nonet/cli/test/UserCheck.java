@@ -39,7 +39,7 @@ public final class UserCheck implements JobCheck {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
                 .directory(context.workingDirectory().toFile())
                 .redirectInput(new File("/dev/null"));
-        // Each time: a machine has other ports after a restart.
+        // Each time: a machine of an earlier release has other ports after a restart.
         TargetAgents agents = TargetAgents.of(cluster, null);
         // Those that this cluster does not need would lead to the user's own.
         shell.environment()

@@ -109,7 +109,7 @@ public final class TryCommand extends CliCommand {
                         "--request --records --request-timeout --retry --service --check --through --cache --no-writes")
                 .add(
                         "What the job needs",
-                        "--key --key-file --nomad-variable --nomad-variable-file --volume --volume-on --meta --payload --allow-privileged")
+                        "--key --key-file --nomad-variable --nomad-variable-file --artifact --volume --volume-on --meta --payload --allow-privileged")
                 .add(
                         "Vault and Connect",
                         "--secret --secret-file --vault-policy --vault-setup --vault --intention --config-entry --connect")

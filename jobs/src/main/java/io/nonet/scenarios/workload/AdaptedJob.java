@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.standin.StandIns;
@@ -48,7 +49,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
      */
     public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
         AdaptedJob read = parse(file, parser).runnable().withoutCsi();
-        AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read;
+        AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read.withOwnBuilds();
         return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model);
     }
 
@@ -162,6 +163,15 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return with(needs, editor.spec(), new Substitutes(false, madeUp, notChecked));
     }
 
+    private AdaptedJob withOwnBuilds() {
+        if (file.reading().builds().equals(OwnBuilds.NONE)) {
+            return this;
+        }
+        Replacements replacements = new Replacements(file, spec);
+        JobSpec changed = replacements.apply();
+        return with(file.needs(), changed, Substitutes.of(replacements.changes));
+    }
+
     private AdaptedJob withStandIns() {
         List<String> mistakes = new FileMistakes(spec, model, false).inDrivers();
         if (!mistakes.isEmpty()) {
@@ -234,6 +244,15 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                         Stream.of("the payload of a dispatch (--payload)").filter(any -> lacksPayload()))
                 .flatMap(some -> some)
                 .toList();
+    }
+
+    /**
+     * Checks that each {@linkplain JobFile#withArtifact file that it was given} replaces an artifact of one of these jobs.
+     *
+     * @throws JobFileException if not, since the tasks would silently run another build
+     */
+    public void requireArtifactsUsed(List<AdaptedJob> together) {
+        OwnArtifacts.requireAllUsed(this, together);
     }
 
     public boolean usesVault() {

@@ -13,9 +13,11 @@ import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
 import io.nonet.junit.Story;
 import io.nonet.observe.FileErrors;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.file.TextDecoder;
 import java.io.BufferedInputStream;
@@ -163,6 +165,31 @@ public record JobFile(
         return new JobFile(name, hcl, path, variables, more, needs, reading);
     }
 
+    /**
+     * A copy whose tasks download a file of yours, such as the jar that the build has just made, in place of an {@code artifact}. The
+     * file keeps the artifact's name and destination. A task of the driver {@code java} that has no such artifact gets it at its {@code jar_path}.
+     *
+     * @param artifact a part of the file name in the artifact's {@code source}, such as {@code orders} for {@code orders-1.4.jar}
+     * @throws JobFileException if there is no such file, or it has more than 500 MB
+     */
+    public JobFile withArtifact(String artifact, Path file) {
+        OwnArtifacts.requireUsable(file);
+        OwnBuilds builds = reading.builds();
+        return withReading(reading.with(new OwnBuilds(
+                JobNeeds.merged(builds.artifacts(), Map.of(artifact, file.toAbsolutePath())), builds.images())));
+    }
+
+    /**
+     * A copy whose tasks run an image of your Docker engine in place of one that the file names.
+     *
+     * @param image a part of the name in the file, such as {@code orders} for {@code registry.example/orders:1.4}
+     */
+    public JobFile withImage(String image, String own) {
+        OwnBuilds builds = reading.builds();
+        return withReading(
+                reading.with(new OwnBuilds(builds.artifacts(), JobNeeds.merged(builds.images(), Map.of(image, own)))));
+    }
+
     JobFile withText(String text) {
         return new JobFile(name, text, path, variables, variableFiles, needs, reading);
     }
@@ -184,7 +211,7 @@ public record JobFile(
     /**
      * Has Nomad parse the file, with its variables and the files that it reads.
      *
-     * <p>The first Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files that it
+     * <p>A Nomad server does that with {@code nomad job run -output}, so by the cluster's own version of Nomad. The files that it
      * reads are copied there for that time, readable by root only. From now on the run hides the values that were given for the job.
      *
      * @throws JobFileException if the file is wrong, with Nomad's message, the line, and the version that it needs; or if it
@@ -197,7 +224,18 @@ public record JobFile(
                 path.isEmpty() && variables.isEmpty() && variableFiles.isEmpty() && !reading.isHcl1() && !isJobInJson();
         return isTextAlone
                 ? explained(topology, () -> parse(cluster.nomad()))
-                : parse(cluster.machine(topology.nomadServers().get(0)), topology);
+                : parse(serverThatIsUp(cluster), topology);
+    }
+
+    private static Machine serverThatIsUp(Cluster cluster) {
+        List<NodeSpec> servers = cluster.topology().nomadServers();
+        return cluster.directory().activeFaults().isEmpty()
+                ? cluster.machine(servers.get(0))
+                : servers.stream()
+                        .map(cluster::machine)
+                        .filter(Machine::isUp)
+                        .findFirst()
+                        .orElseGet(() -> cluster.machine(servers.get(0)));
     }
 
     /**

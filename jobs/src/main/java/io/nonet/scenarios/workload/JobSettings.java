@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * <tr><td>{@code .var.NAME}, {@code .var-file.NUMBER}</td><td>the job file's variables, and files with variables</td></tr>
  * <tr><td>{@code .key.PATH}, {@code .key-file.NUMBER}</td><td>Consul keys, and files with keys</td></tr>
  * <tr><td>{@code .nomad-variable.PATH/ITEM}, {@code .nomad-variable-file.NUMBER}</td><td>Nomad variables, and files with variables</td></tr>
+ * <tr><td>{@code .artifact.NAME}</td><td>a file in place of an artifact</td></tr>
  * <tr><td>{@code .volume.NAME}</td><td>the folder of a host volume; empty for an empty volume</td></tr>
  * <tr><td>{@code .volume-on.NAME}</td><td>{@code each}, {@code one} or {@code shared}</td></tr>
  *   <tr><td>{@code .stand-ins}</td><td>{@code true} for stand-ins in place of the tasks</td></tr>
@@ -75,7 +76,13 @@ public final class JobSettings {
         for (Map.Entry<String, String> variable : settings.named(InputKeys.VAR).entrySet()) {
             result = result.withVariable(variable.getKey(), variable.getValue());
         }
-        return result.withNeeds(needs());
+        JobNeeds needs = needs();
+        // Stand-ins need no build.
+        Map<String, String> artifacts = needs.standIns() ? Map.of() : settings.named(InputKeys.ARTIFACT);
+        for (Map.Entry<String, String> artifact : artifacts.entrySet()) {
+            result = result.withArtifact(artifact.getKey(), settings.path(InputKeys.ARTIFACT, artifact.getValue()));
+        }
+        return result.withNeeds(needs);
     }
 
     private JobNeeds needs() {

@@ -96,6 +96,9 @@ final class Obstacles {
                 .flatMap(client -> topology.drivers(client).stream())
                 .map(Driver::label)
                 .collect(Collectors.toCollection(TreeSet::new));
+        if (!JavaDriver.clients(topology).isEmpty()) {
+            drivers.add(JavaDriver.NAME);
+        }
         if (!driver.isEmpty() && !drivers.contains(driver)) {
             found.accept(
                     task.origin(),
@@ -128,8 +131,10 @@ final class Obstacles {
                                 .get()
                                 .matches("\\w+://([^/]*\\.consul|localhost|127\\.0\\.0\\.1|\\$\\{.*)(:\\d+)?(/.*)?"))
                 .findFirst()
-                .ifPresent(artifact -> found.accept(
-                        artifact.origin(), "downloads an artifact, which it cannot offline. --stand-ins makes one up"));
+                .ifPresent(
+                        artifact -> found.accept(
+                                artifact.origin(),
+                                "downloads an artifact, which it cannot offline. --artifact gives it a file of yours, and --stand-ins makes one up"));
     }
 
     /** The features that no cluster of Nonet has, each with what to remove. */

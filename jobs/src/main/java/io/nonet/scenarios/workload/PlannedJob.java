@@ -128,6 +128,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     }
 
     private static PlannedJob plan(Cluster cluster, AdaptedJob job, List<AdaptedJob> together) {
+        if (together.isEmpty()) {
+            job.requireArtifactsUsed(List.of(job));
+        }
         try {
             return provideAndPlan(cluster, job, together);
         } catch (JobFileException e) {
@@ -144,7 +147,9 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
         if (!obstacles.isEmpty()) {
             throw job.refusal(obstacles);
         }
+        JavaDriver.provide(cluster, job.model());
         requireDrivers(cluster, file, job.model());
+        OwnArtifacts.provide(cluster, job);
         JobSpec spec = ClientProperties.redirect(fitToVersion(topology, job, story::warn), topology);
         Substitutes ofVault = Substitutes.of(VaultSetUp.provide(cluster, job, spec));
         JobVolumes volumes = JobVolumes.provide(cluster, job, together);

@@ -64,6 +64,87 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         return new RunningJob(cluster, spec);
     }
 
+    /**
+     * Runs a service or system job, or a new version of it, and waits until it is deployed and healthy. Promotes healthy canaries. For a
+     * batch job, use {@link #run(Cluster, JobFile)} and {@link #awaitCompletion}.
+     *
+     * @throws JobFileException if the file is wrong or of a batch job, or the clients cannot run the job
+     * @throws TaskEndedException if the deployment fails, or Nomad gives up a task; the message has the task's last output
+     */
+    public static RunningJob deploy(Cluster cluster, JobFile file) {
+        PlannedJob planned = PlannedJob.plan(cluster, file);
+        if (planned.endsByItself()) {
+            throw new JobFileException(
+                    file.name() + ": a batch job has no deployment; use RunningJob.run and awaitCompletion");
+        }
+        RunningJob job = run(cluster, planned.spec());
+        new JobWaits(job).deployed();
+        return job;
+    }
+
+    /**
+     * Waits up to three minutes until the job has its count of allocations, and all are healthy. Nomad and Consul notice a failure only
+     * after some seconds, so after one use {@link #awaitHealthyWithout}.
+     */
+    public void awaitHealthy() {
+        new JobWaits(this).healthy(List.of());
+    }
+
+    /** The same, and none of them is on this client. */
+    public void awaitHealthyWithout(NodeSpec client) {
+        new JobWaits(this).healthy(List.of(client));
+    }
+
+    /**
+     * Waits up to ten minutes until a batch job has completed all its allocations.
+     *
+     * @throws TaskEndedException if it fails or is stopped
+     * @throws IllegalStateException if it is of another type, or periodic or parameterized; see {@link #work}
+     */
+    public void awaitCompletion() {
+        if (!spec.type().endsWith("batch") || model.isParent()) {
+            throw new IllegalStateException("Job " + id() + " never completes; "
+                    + (model.isParent() ? "wait for the job that work() returns" : "use awaitHealthy"));
+        }
+        new JobWaits(this).completed();
+    }
+
+    /** A client on which the job runs; waits until there is one. */
+    public NodeSpec anyClient() {
+        List<Allocation> running = Polling.await("a running allocation of job " + id(), WorkloadStory.GET_HEALTHY)
+                .until(this::running, found -> !found.isEmpty());
+        return cluster.topology()
+                .node(running.stream()
+                        .map(Allocation::nodeName)
+                        .sorted()
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    /**
+     * Starts clients that request a path from the job's first service in Consul. Returns after the first answer, whether good or bad.
+     *
+     * @throws IllegalStateException if the job has no such service
+     */
+    public ServiceTraffic traffic(String path) {
+        String service = services().stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("Job " + id()
+                        + " registers no service in Consul; a Trial also sends requests to those in Nomad"));
+        // Nomad goes by the agents, which may tell the servers later.
+        Polling.await("a passing instance of " + service, AgentsView.KNOWN_TO_SERVERS)
+                .until(() -> !cluster.consul().health().passing(service).isEmpty());
+        ServiceTraffic traffic = ServiceTraffic.discovering(cluster, service, path);
+        try {
+            Polling.await("an answer of " + service, Polling.SOON)
+                    .until(() -> !traffic.requests().isEmpty());
+            return traffic;
+        } catch (RuntimeException e) {
+            traffic.close();
+            throw e;
+        }
+    }
+
     public String id() {
         return spec.id();
     }
@@ -246,7 +327,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
                 .anyMatch(instance -> allocations.stream().anyMatch(one -> service.matches(instance, one)));
     }
 
-    /** A client of the first Nomad server's agent, in the job's namespace. */
+    /** A client of any Nomad server, in the job's namespace. */
     public NomadClient nomad() {
         return cluster.nomad().inNamespace(spec.namespace());
     }

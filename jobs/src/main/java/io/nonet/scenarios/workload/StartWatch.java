@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,7 +79,14 @@ public final class StartWatch {
      * @throws JobFileException if a client cannot pull an image, which is not the job's failure
      */
     public void look() {
-        List<StoppedTask> stopped = stoppedTasks();
+        look(any -> true);
+    }
+
+    /** The same for some allocations. */
+    void look(Predicate<Allocation> counts) {
+        List<StoppedTask> stopped = stoppedTasks().stream()
+                .filter(task -> counts.test(task.allocation()))
+                .toList();
         requireImages(stopped);
         for (StoppedTask task : requireAlive(stopped)) {
             String id = task.allocation().id() + " " + task.name() + " "

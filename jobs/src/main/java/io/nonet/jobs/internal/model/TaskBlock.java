@@ -82,7 +82,15 @@ public record TaskBlock(
      *
      * @param destination empty if the file leaves it out
      */
-    public record Artifact(Origin origin, Hidden<String> source, boolean isFile, String destination) {}
+    public record Artifact(Origin origin, Hidden<String> source, boolean isFile, String destination) {
+        /** The last part of its source's path. Unlike the whole address, it has no password. */
+        public String fileName() {
+            return source.get()
+                    .replaceFirst("[?#].*", "")
+                    .replaceFirst("/+$", "")
+                    .replaceFirst(".*[/@]", "");
+        }
+    }
 
     public record Identity(Origin origin, String name, List<String> audiences) {
         public Identity {

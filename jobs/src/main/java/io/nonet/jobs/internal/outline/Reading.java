@@ -12,22 +12,26 @@ import java.util.Optional;
  * @param isHcl1 whether Nomad's old parser reads it
  * @param secrets more texts to hide: a job may have the secrets of others, from a file or from a command that renders it
  */
-public record Reading(Optional<FileScope> scope, boolean isHcl1, Hidden<List<String>> secrets) {
-    public static final Reading USUAL = new Reading(Optional.empty(), false, Hidden.of(List.of()));
+public record Reading(Optional<FileScope> scope, boolean isHcl1, Hidden<List<String>> secrets, OwnBuilds builds) {
+    public static final Reading USUAL = new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE);
 
     public FileScope scopeOf(Path jobFile) {
         return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));
     }
 
     public Reading in(FileScope other) {
-        return new Reading(Optional.of(other), isHcl1, secrets);
+        return new Reading(Optional.of(other), isHcl1, secrets, builds);
     }
 
     public Reading asHcl1() {
-        return new Reading(scope, true, secrets);
+        return new Reading(scope, true, secrets, builds);
     }
 
     public Reading hiding(List<String> texts) {
-        return new Reading(scope, isHcl1, Hidden.of(texts));
+        return new Reading(scope, isHcl1, Hidden.of(texts), builds);
+    }
+
+    public Reading with(OwnBuilds other) {
+        return new Reading(scope, isHcl1, secrets, other);
     }
 }

@@ -34,6 +34,10 @@ public final class InputKeys {
             "FILE",
             "A file with such items: lines PATH/ITEM=VALUE, or the output of nomad var get -out json. Repeatable.");
 
+    public static final Key ARTIFACT = Key.named(
+            "artifact",
+            "NAME=FILE",
+            "A file of yours in place of the artifact that has NAME in its file name, such as orders=target/orders.jar. Repeatable.");
     public static final Key VOLUME = Key.named(
             "volume",
             "NAME=FOLDER",
@@ -98,6 +102,7 @@ public final class InputKeys {
             KEY_FILE,
             NOMAD_VARIABLE,
             NOMAD_VARIABLE_FILE,
+            ARTIFACT,
             VOLUME,
             VOLUME_ON,
             STAND_INS,

@@ -34,12 +34,7 @@ final class StandInFiles {
             }
         }
         for (TaskBlock.Artifact artifact : task.artifacts()) {
-            // Only its name: the address may have a password.
-            String name = artifact.source()
-                    .get()
-                    .replaceFirst("[?#].*", "")
-                    .replaceFirst("/+$", "")
-                    .replaceFirst(".*[/@]", "");
+            String name = artifact.fileName();
             String folder = artifact.destination().isEmpty() ? "local" : artifact.destination();
             madeUp.accept("the artifact " + name);
             add(artifact.isFile() ? folder : folder + "/" + name);

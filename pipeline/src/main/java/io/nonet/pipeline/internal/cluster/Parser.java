@@ -41,6 +41,7 @@ public final class Parser implements AutoCloseable {
     public List<AdaptedJob> read(List<JobFile> files, Topology base, boolean withBatchJobs) {
         List<AdaptedJob> jobs =
                 JobFile.together(files).stream().map(file -> read(file, base)).toList();
+        jobs.forEach(job -> job.requireArtifactsUsed(jobs));
         // One that lacks a variable is refused for that.
         List<AdaptedJob> complete = ParsedJobs.running(jobs, withBatchJobs).stream()
                 .filter(job -> job.unset().isEmpty())

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
@@ -32,6 +33,8 @@ record OldVersion(Host host, Frontend frontend, OldFiles git) {
         }
         return JobPaths.expand(host.folder(), List.of(path)).stream()
                 .map(file -> JobSettings.apply(settings, JobPaths.read(host.folder(), file, frontend)))
+                // What the user has built is the new version.
+                .map(file -> file.withReading(file.reading().with(OwnBuilds.NONE)))
                 .toList();
     }
 }

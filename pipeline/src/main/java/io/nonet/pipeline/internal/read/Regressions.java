@@ -163,7 +163,7 @@ public final class Regressions {
                     .map(one -> old.render()
                             .map(command -> render(command, folder, one))
                             .orElseGet(() -> JobFile.read(one)))
-                    .map(one -> JobSettings.apply(settings, one).withReading(reading.in(scope.in(tree))))
+                    .map(one -> JobSettings.apply(settings, one.withReading(reading.in(scope.in(tree)))))
                     .toList();
             return Optional.of(new Version(parser.apply(JobFile.together(files).get(0))));
         } catch (JobFileException | WrongFileException | WrongSettingException | Render.FailedException e) {

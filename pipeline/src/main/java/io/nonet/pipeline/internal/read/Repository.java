@@ -160,11 +160,9 @@ public record Repository(
         }
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
-                                settings,
-                                entry.render().isPresent()
-                                        ? render(entry, path, settings)
-                                        : JobPaths.read(path, shown(path)))
-                        .withReading(readingOf(path)))
+                        settings,
+                        (entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path)))
+                                .withReading(readingOf(path))))
                 .toList();
         TrialRequest request = request(settings, files, git)
                 .foundInFolder(files.stream().map(JobFile::name).collect(Collectors.toSet()))

@@ -70,7 +70,7 @@ public interface Disturber {
      * Disturbs the jobs, shows that it took effect, and undoes it. It is called again for as long as it hits more of what it
      * {@linkplain Victims aims at}.
      *
-     * @throws RuntimeException if the cluster or Nonet fails; what a job does wrong is a {@linkplain RoundNotes#found finding}
+     * @throws RuntimeException if the cluster or Nonet fails; what a job does wrong is a finding
      */
     void run(Stage stage);
 

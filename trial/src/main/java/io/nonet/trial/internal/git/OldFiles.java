@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.git;
 
+import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.observe.FileErrors;
 import io.nonet.scenarios.workload.JobFile;
@@ -79,7 +80,9 @@ public final class OldFiles implements AutoCloseable {
                 file.variables(),
                 variables,
                 file.needs(),
+                // What the user has built is the new version.
                 file.reading()
+                        .with(OwnBuilds.NONE)
                         .in(file.reading()
                                 .scopeOf(path)
                                 .in(revision.rootOf(old.path().orElseThrow()))));

@@ -86,6 +86,7 @@ final class ClusterTrial {
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline().keepSecret(SecretValues.toHide(request.bodies()));
             ParsedJobs parsed = parser.apply(cluster);
+            parsed.jobs().forEach(job -> job.requireArtifactsUsed(parsed.jobs()));
             List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
                     .filter(job -> !job.model().isBatch())
                     .toList();

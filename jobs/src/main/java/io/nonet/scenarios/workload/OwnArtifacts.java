@@ -1,0 +1,147 @@
+package io.nonet.scenarios.workload;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.FileArchive;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.junit.Story;
+import io.nonet.observe.FileErrors;
+import io.nonet.topology.config.MachineFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Serves the user's files to the tasks that download them. Each client has its own server, on its loopback address, so that no fault of
+ * another node keeps a task from starting.
+ */
+final class OwnArtifacts {
+    private static final int PORT = 8475;
+    private static final String FOLDER = "/var/lib/nonet-artifacts";
+    /** A file is held in memory while it is copied. */
+    private static final long MOST_MEGABYTES = 500;
+
+    private static final String NGINX = """
+            daemon off;
+            pid /run/nonet-artifacts.pid;
+            error_log stderr;
+            user root;
+            events {}
+            http {
+              access_log off;
+              server {
+                listen 127.0.0.1:%d;
+                root %s;
+                location ~ ^/([0-9a-f]+)/ { try_files /$1 =404; }
+              }
+            }
+            """.formatted(PORT, FOLDER);
+    /** A service, so that it comes back after a power cut. */
+    private static final List<MachineFile> SERVER = List.of(
+            new MachineFile("/etc/nonet/artifacts.conf", NGINX, 0644),
+            new MachineFile(
+                    "/etc/service/artifacts/run", "#!/bin/sh\nexec nginx -c /etc/nonet/artifacts.conf\n", 0755));
+
+    private OwnArtifacts() {}
+
+    static void requireUsable(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw new JobFileException(
+                    file + ": no such file for an artifact\n  What to do: build it first. Maven makes a jar after"
+                            + " the unit tests, so a test that needs it must run with Failsafe.");
+        }
+        if (file.toFile().length() > MOST_MEGABYTES << 20) {
+            throw new JobFileException(
+                    file + ": an artifact may have " + MOST_MEGABYTES + " MB; put a larger one into an image");
+        }
+    }
+
+    /** The address below which each name leads to this file. It changes with the content, so Nomad updates the job for a new build. */
+    static String folderUrl(Path file) {
+        return "http://127.0.0.1:" + PORT + "/" + checksum(read(file)) + "/";
+    }
+
+    /** Copies the files that a job downloads to the clients. */
+    static void provide(Cluster cluster, AdaptedJob job) {
+        for (Path file : job.file().reading().builds().artifacts().values()) {
+            if (downloads(job, file)) {
+                new Story(cluster.timeline())
+                        .step("copy " + file.getFileName() + " to the clients", () -> serve(cluster, read(file)));
+            }
+        }
+    }
+
+    static void requireAllUsed(AdaptedJob job, List<AdaptedJob> together) {
+        job.file().reading().builds().artifacts().forEach((name, file) -> {
+            if (!job.substitutes().standIns() && together.stream().noneMatch(other -> downloads(other, file))) {
+                throw job.refusal(List.of("no artifact or jar_path has '" + name
+                                + "' in its name, so nothing would run " + file.getFileName() + "; its artifacts are "
+                                + artifacts(job)
+                                        .map(TaskBlock.Artifact::fileName)
+                                        .distinct()
+                                        .toList()))
+                        .without(GivenValues.redaction(job.file()));
+            }
+        });
+    }
+
+    private static boolean downloads(AdaptedJob job, Path file) {
+        String folder = folderUrl(file);
+        return artifacts(job).anyMatch(artifact -> artifact.source().get().startsWith(folder));
+    }
+
+    private static Stream<TaskBlock.Artifact> artifacts(AdaptedJob job) {
+        return job.model().tasks().stream().flatMap(task -> task.artifacts().stream());
+    }
+
+    private static void serve(Cluster cluster, byte[] content) {
+        String checksum = checksum(content);
+        Map<Boolean, List<Machine>> byPower = cluster.topology().nomadClients().stream()
+                .map(cluster::machine)
+                .collect(Collectors.partitioningBy(Machine::isUp));
+        requireNonNull(byPower.get(false))
+                .forEach(
+                        off -> new Story(cluster.timeline())
+                                .warn(
+                                        off.node().name()
+                                                + " is off and does not get the file, so the task cannot start there. Deploy the job again once it is up."));
+        List<Machine> clients = requireNonNull(byPower.get(true));
+        for (Machine client : clients) {
+            client.write(SERVER);
+            try (InputStream archive = FileArchive.ofContents(Map.of(checksum, content))) {
+                client.unpack(archive, FOLDER);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        Parallel.forEach(
+                clients,
+                client -> client.run(
+                        Duration.ofMinutes(1),
+                        "cannot serve artifacts",
+                        List.of("/usr/local/lib/nonet/wait-for", "port", Integer.toString(PORT))));
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new JobFileException("Cannot read the artifact " + file + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    private static String checksum(byte[] content) {
+        return UUID.nameUUIDFromBytes(content).toString().replace("-", "");
+    }
+}
