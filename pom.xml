@@ -29,6 +29,7 @@
     </scm>
 
     <modules>
+        <module>bom</module>
         <module>topology</module>
         <module>harness-core</module>
         <module>chaos</module>
@@ -61,6 +62,10 @@
         <allClusterTests>false</allClusterTests>
         <!-- False in the module that runs the scenarios, which makes their reports afterwards. -->
         <skipRunIndex>true</skipRunIndex>
+        <!-- When the jars of the sources and of Javadoc are made. A build that only tests has no use for them. -->
+        <documentationPhase>install</documentationPhase>
+        <!-- The same for the modules that are no library. -->
+        <programDocumentationPhase>none</programDocumentationPhase>
         <!-- The start time of this build, in the format with which the names of runs begin. -->
         <maven.build.timestamp.format>yyyyMMdd'T'HHmmss.SSS'Z'</maven.build.timestamp.format>
         <runs.since>${maven.build.timestamp}</runs.since>
@@ -474,6 +479,11 @@
                     <version>3.1.4</version>
                 </plugin>
                 <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>flatten-maven-plugin</artifactId>
+                    <version>1.7.3</version>
+                </plugin>
+                <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-assembly-plugin</artifactId>
                     <version>3.8.0</version>
@@ -738,6 +748,65 @@
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-source-plugin</artifactId>
+                <version>3.4.0</version>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <phase>${documentationPhase}</phase>
+                        <goals>
+                            <goal>jar-no-fork</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <version>3.12.0</version>
+                <configuration>
+                    <doclint>none</doclint>
+                    <detectOfflineLinks>false</detectOfflineLinks>
+                    <!-- Not left out: the javadoc of Java 17 crashes on a record with a component from such a package. -->
+                    <groups>
+                        <group>
+                            <title>Not part of the API</title>
+                            <packages>*.internal*</packages>
+                        </group>
+                    </groups>
+                    <notimestamp>true</notimestamp>
+                    <quiet>true</quiet>
+                    <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>javadoc</id>
+                        <phase>${documentationPhase}</phase>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-install-plugin</artifactId>
+                <executions>
+                    <!-- The default execution would run before the two above. -->
+                    <execution>
+                        <id>default-install</id>
+                        <phase>none</phase>
+                    </execution>
+                    <execution>
+                        <id>with-sources-and-javadoc</id>
+                        <goals>
+                            <goal>install</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
                 <version>3.9.0</version>
                 <executions>
@@ -796,6 +865,10 @@
                  licence.
                  mvn -Prelease -DskipTests -DskipScenarios -Drelease.url=https://… -Drelease.license=… package -->
             <id>release</id>
+            <properties>
+                <documentationPhase>package</documentationPhase>
+                <programDocumentationPhase>package</programDocumentationPhase>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -827,7 +900,6 @@
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>flatten-maven-plugin</artifactId>
-                        <version>1.7.3</version>
                         <configuration>
                             <flattenMode>ossrh</flattenMode>
                             <outputDirectory>${project.build.directory}</outputDirectory>
@@ -844,35 +916,11 @@
                     </plugin>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-source-plugin</artifactId>
-                        <version>3.4.0</version>
-                        <executions>
-                            <execution>
-                                <id>sources</id>
-                                <goals>
-                                    <goal>jar-no-fork</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-javadoc-plugin</artifactId>
-                        <version>3.12.0</version>
                         <configuration>
                             <doclint>all,-missing</doclint>
-                            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
                             <failOnWarnings>true</failOnWarnings>
-                            <notimestamp>true</notimestamp>
                         </configuration>
-                        <executions>
-                            <execution>
-                                <id>javadoc</id>
-                                <goals>
-                                    <goal>jar</goal>
-                                </goals>
-                            </execution>
-                        </executions>
                     </plugin>
                 </plugins>
             </build>

@@ -10,6 +10,10 @@
     <name>Nonet benchmarks</name>
     <description>Figures, measured side by side in one run; not tests.</description>
 
+    <properties>
+        <documentationPhase>none</documentationPhase>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.nonet</groupId>

@@ -323,6 +323,7 @@
     </build>
 
     <properties>
+        <documentationPhase>${programDocumentationPhase}</documentationPhase>
         <!-- If true, skips the release archive and the Debian package, which the program itself does not need. -->
         <assembly.skipAssembly>false</assembly.skipAssembly>
         <skipCommandTests>${skipScenarios}</skipCommandTests>

@@ -14,6 +14,12 @@
     <dependencies>
         <dependency>
             <groupId>io.nonet</groupId>
+            <artifactId>nonet-bom</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
             <artifactId>nonet-scenarios</artifactId>
         </dependency>
     </dependencies>
@@ -25,21 +31,25 @@
                 <artifactId>maven-invoker-plugin</artifactId>
                 <version>3.9.1</version>
                 <configuration>
-                    <projectsDirectory>${project.basedir}/own-job-test</projectsDirectory>
+                    <projectsDirectory>${project.basedir}</projectsDirectory>
                     <pomIncludes>
-                        <pomInclude>pom.xml</pomInclude>
+                        <pomInclude>*/pom.xml</pomInclude>
+                        <pomInclude>class-paths/*/pom.xml</pomInclude>
                     </pomIncludes>
-                    <cloneProjectsTo>${project.build.directory}/own-job-test</cloneProjectsTo>
+                    <!-- They are built in place, since some share files. -->
+                    <logDirectory>${project.build.directory}/logs</logDirectory>
                     <!-- The artifacts of this build are installed here, not in the user's own Maven repository. -->
                     <localRepositoryPath>${project.build.directory}/local-repository</localRepositoryPath>
                     <settingsFile>${project.basedir}/settings.xml</settingsFile>
                     <mergeUserSettings>true</mergeUserSettings>
                     <goals>
-                        <goal>test</goal>
+                        <goal>verify</goal>
                     </goals>
                     <properties>
                         <failIfNoTests>true</failIfNoTests>
                         <nonet.ryuk>${nonet.ryuk}</nonet.ryuk>
+                        <nonet.runs>target/runs</nonet.runs>
+                        <argLine>${argLine}</argLine>
                     </properties>
                     <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
                     <streamLogsOnFailures>true</streamLogsOnFailures>

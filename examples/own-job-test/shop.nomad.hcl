@@ -1,7 +1,19 @@
+variable "release" {
+  default = "1"
+}
+
 # A web service with three instances and a health check. It runs nginx, which is installed on Nonet's machines, so it
 # needs no image.
 job "shop" {
   datacenters = ["dc1"]
+
+  meta {
+    release = var.release
+  }
+
+  update {
+    min_healthy_time = "1s"
+  }
 
   # When a client is drained, move one instance at a time. Continue when the new instance has passed its check for 1 s.
   migrate {

@@ -40,6 +40,9 @@
                 <include>examples/own-job-test/pom.xml</include>
                 <include>examples/own-job-test/*.hcl</include>
                 <include>examples/own-job-test/src/**</include>
+                <include>examples/spring-service/pom.xml</include>
+                <include>examples/spring-service/*.hcl</include>
+                <include>examples/spring-service/src/**</include>
             </includes>
         </fileSet>
     </fileSets>

@@ -57,7 +57,13 @@ class ClusterTestsTest {
 
     @Test
     void eachPatternOfCiMatchesATest() throws IOException {
-        List<String> tests = new ArrayList<>(List.of("hosts/newcomer", "hosts/debian", "examples/own-job-test", "-"));
+        List<String> tests = new ArrayList<>(List.of(
+                "hosts/newcomer",
+                "hosts/debian",
+                "examples/own-job-test",
+                "examples/class-paths",
+                "examples/spring-service",
+                "-"));
         classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
 
         assertThat(rules().stream().flatMap(rule -> rule.stream().skip(1)))

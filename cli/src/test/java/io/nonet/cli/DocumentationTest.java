@@ -72,10 +72,15 @@ class DocumentationTest {
 
     /** The example project runs them. */
     @ParameterizedTest
-    @CsvSource({"README.md, ElectionTest", "docs/library.md, ShopTest", "docs/library.md, IsolatedLeaderTest"})
-    void wholeTestsAreThoseOfTheExampleProject(String page, String test) throws IOException {
-        String source = Files.readString(
-                ROOT.resolve("examples/own-job-test/src/test/java/com/example/shop/" + test + ".java"));
+    @CsvSource({
+        "README.md, own-job-test, shop/ElectionTest",
+        "docs/library.md, own-job-test, shop/ShopTest",
+        "docs/library.md, spring-service, orders/HeartbeatTest",
+        "docs/library.md, spring-service, orders/OrdersIT"
+    })
+    void wholeTestsAreThoseOfTheExampleProject(String page, String project, String test) throws IOException {
+        String source =
+                Files.readString(ROOT.resolve("examples/" + project + "/src/test/java/com/example/" + test + ".java"));
         assertThat(Files.readString(ROOT.resolve(page))).contains(source.substring(source.indexOf("import ")));
     }
 

@@ -61,7 +61,7 @@ class SameMachineTest {
         }
         Map<String, Boolean> carried = new TreeMap<>();
         try (var tar = new TarArchiveInputStream(new ByteArrayInputStream(MachineSetUp.resource("rootfs.tar")))) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+            for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
                 if (entry.isFile()) {
                     carried.put(entry.getName(), (entry.getMode() & 0111) != 0);
                     assertThat(entry.getLongUserId()).isZero();

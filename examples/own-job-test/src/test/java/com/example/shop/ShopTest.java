@@ -1,40 +1,67 @@
 package com.example.shop;
 
 import static io.nonet.scenarios.assertions.NonetAssertions.assertThat;
-import static io.nonet.scenarios.workload.Polling.SOON;
-import static io.nonet.scenarios.workload.Polling.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nonet.chaos.*;
-import io.nonet.client.nomad.DrainSpec;
-import io.nonet.cluster.*;
-import io.nonet.junit.*;
-import io.nonet.scenarios.nomad.Drain;
+import io.nonet.chaos.Chaos;
+import io.nonet.cluster.Cluster;
+import io.nonet.junit.NonetTest;
 import io.nonet.scenarios.workload.*;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @NonetTest
 class ShopTest {
+    static final JobFile SHOP = JobFile.read(Path.of("shop.nomad.hcl"));
+
     @Test
-    void nobodyNoticesADrainWhileANomadServerDies(Cluster cluster, Story story) {
-        RunningJob shop = RunningJob.run(cluster, JobFile.read(Path.of("shop.nomad.hcl")));
-        await("three shops", AgentsView.KNOWN_TO_SERVERS).untilAsserted(() -> assertThat(shop).hasHealthyAllocations(3));
-        var client = cluster.topology().nomadClients().get(0);
-        var drain = new Drain(cluster, story, client, DrainSpec.within(Duration.ofMinutes(1)));
-        var server = cluster.topology().nomadServers().get(2).name(); // cluster.nomad() needs the first
-        var kill = new ProcessFault(server, Service.NOMAD, ProcessFault.Action.KILL);
-        try (ServiceTraffic traffic = ServiceTraffic.discovering(cluster, "shop")) {
-            drain.begin();
-            try (Injection killed = Chaos.on(cluster).inject(kill)) {
-                killed.awaitEffect();
-                drain.awaitComplete();
-            }
-            await("three elsewhere", AgentsView.KNOWN_TO_SERVERS)
-                    .untilAsserted(() -> assertThat(shop).hasHealthyAllocations(3).withoutOverlap());
-            assertThat(traffic).hasGoodAnswers(100).hasNoFailures();
+    void theShopRunsOnWhileNomadElectsALeader(Cluster cluster) {
+        var shop = RunningJob.deploy(cluster, SHOP);
+        var before = shop.runningIds();
+        var old = cluster.leaders().nomad();
+        try (var off = Chaos.on(cluster).powerOff(old)) {
+            cluster.leaders().awaitNomadOtherThan(old);
+            assertThat(shop.runningIds()).isEqualTo(before);
         }
-        drain.end();
-        await("all in order", SOON).untilAsserted(() -> assertThat(cluster).isHealthy());
+    }
+
+    @Test
+    void nobodyNoticesADrain(Cluster cluster) {
+        var shop = RunningJob.deploy(cluster, SHOP);
+        var client = shop.anyClient();
+        try (var traffic = shop.traffic("/")) {
+            cluster.drain(client);
+            shop.awaitHealthyWithout(client);
+            assertThat(traffic).hasNoFailures();
+        }
+    }
+
+    @Test
+    void nobodyNoticesARollingUpdate(Cluster cluster) {
+        var shop = RunningJob.deploy(cluster, SHOP);
+        var before = shop.runningIds();
+        try (var traffic = shop.traffic("/")) {
+            RunningJob.deploy(cluster, SHOP.withVariable("release", "2"));
+            assertThat(traffic).hasNoFailures();
+        }
+        assertThat(shop.runningIds()).doesNotContainAnyElementsOf(before);
+    }
+
+    @Test
+    void theInvoicesAreSentOnceThoughTheirClientIsDrained(Cluster cluster) {
+        var invoices = RunningJob.run(cluster, JobFile.read(Path.of("invoices.nomad.hcl")));
+        cluster.drain(invoices.anyClient());
+        invoices.awaitCompletion();
+        assertThat(invoices).hasCompletedAllocations(1);
+    }
+
+    @Test
+    void theShopLeavesAClientThatIsCutOff(Cluster cluster) {
+        var shop = RunningJob.deploy(cluster, SHOP);
+        var client = shop.anyClient();
+        try (var cut = Chaos.on(cluster).isolate(client)) {
+            shop.awaitHealthyWithout(client);
+            assertThat(shop).hasHealthyAllocations(3);
+        }
     }
 }

@@ -1,0 +1,26 @@
+package consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Covers the code that no test of this project runs. */
+class LinkageTest {
+    /** These know that their targets may be missing. */
+    private static final String GUARDED = ".*\\.(JunitStores|OkHttpClients|getTestInstantiationExtensionContextScope)\\b.*";
+
+    @Test
+    void allThatNonetUsesOfOtherLibrariesExists() {
+        List<JavaAccess<?>> uses = new ClassFileImporter().importPackages("io.nonet").stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(use -> !use.getTargetOwner().getName().matches("(\\[|java|io\\.nonet).*"))
+                .filter(use -> !use.getOrigin().getFullName().matches(GUARDED))
+                .toList();
+
+        assertThat(uses).hasSizeGreaterThan(1000);
+        assertThat(uses.stream().filter(use -> use.getTarget().resolveMember().isEmpty()).map(JavaAccess::getDescription)).isEmpty();
+    }
+}
