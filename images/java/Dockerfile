@@ -9,5 +9,7 @@ RUN mkdir -p /usr/share/man/man1 \
 # Debian's runtime has links to its settings and certificates in /etc, and some to packages that are not installed.
 RUN find /usr/lib/jvm -xtype l -delete \
     && cp --recursive --dereference "$(dirname "$(dirname "$(readlink -f /usr/bin/java)")")" /java \
+    # The class archives for options that are rare. Each client would copy them.
+    && rm -f /java/lib/server/classes_*.jsa \
     && /java/bin/java -version
 CMD ["/java/bin/java"]

@@ -353,7 +353,12 @@ public final class EngineConnection {
         @Override
         public Response execute(Request request) {
             try {
-                return http.execute(request);
+                // Otherwise the engine compresses the files of a container, which takes ten times as long as sending
+                // them.
+                return http.execute(Request.builder()
+                        .from(request)
+                        .putHeader("Accept-Encoding", "identity")
+                        .build());
             } catch (RuntimeException e) {
                 if (e.getCause() instanceof IOException noAnswer
                         && !Thread.currentThread().isInterrupted()) {

@@ -12,6 +12,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.topology.NodeSpec;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -34,10 +35,14 @@ final class QuickVotes implements AutoCloseable {
     private void hurry(AgentSystem system) {
         try {
             NodeSpec leader = system.majorityLeader();
-            if (system.configuration(leader).servers().stream()
-                            .filter(RaftServer::voter)
-                            .count()
-                    == system.servers().size()) {
+            List<RaftServer> voters = system.configuration(leader).servers().stream()
+                    .filter(RaftServer::voter)
+                    .toList();
+            List<NodeSpec> away = system.servers().stream()
+                    .filter(server -> voters.stream().noneMatch(voter -> voter.address()
+                            .startsWith(cluster.machine(server).address() + ":")))
+                    .toList();
+            if (away.isEmpty()) {
                 return;
             }
             Access access = cluster.directory().read();
@@ -50,10 +55,8 @@ final class QuickVotes implements AutoCloseable {
             api.put(SETTINGS)
                     .json(settings.deepCopy().put("ServerStabilizationTime", "0s"))
                     .send();
-            // Until then a server that was removed knows no leader, and holds each call of the reset for 7 s.
-            system.servers().stream()
-                    .filter(server -> !server.equals(leader))
-                    .forEach(server -> system.join(server, leader));
+            // Until it has joined again, it knows no leader, and would hold a call of the reset for up to 10 s.
+            cluster.askServersOtherThan(away.get(0));
         } catch (NoAgreedLeaderException | ClientException | MachineException e) {
             // The reset waits for the cluster anyway, and says what is wrong.
         }
