@@ -25,7 +25,7 @@ record DropletLife(TestingCommands nonet, String name) {
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration SET_UP = Duration.ofMinutes(10);
     private static final Duration POWER = Duration.ofMinutes(4);
-    private static final Duration SCENARIOS = Duration.ofMinutes(20);
+    private static final Duration SCENARIOS = Duration.ofMinutes(40);
 
     /** Launches the cluster, and checks that {@code nonet up} needs {@code --yes}. */
     TestingCommands.Ended launches(String options) throws IOException {
@@ -42,6 +42,10 @@ record DropletLife(TestingCommands nonet, String name) {
 
     void isReady() {
         assertThat(nonet.run(SHORT, "status --name " + name).text()).contains("Cluster " + name + " is ready");
+    }
+
+    void isNamedByALocalLaunch() {
+        assertThat(nonet.run(SHORT, "try missing.nomad").output()).contains("local Docker", "--cluster " + name);
     }
 
     void isSeen() throws IOException {

@@ -26,6 +26,7 @@ class DropletSmokeIT {
 
             life.launches("--layout three --region sgp1 --binaries upload --operator " + hardware.operatorAddress());
             life.isReady();
+            life.isNamedByALocalLaunch();
             life.losesPower("node-2");
             life.isRemoved();
 

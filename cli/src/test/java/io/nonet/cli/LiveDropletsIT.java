@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Launches a cluster on a real DigitalOcean account, runs every command on it, and removes it. Takes 15 minutes, and costs some cents. Only
+ * Launches a cluster on a real DigitalOcean account, runs every command on it, and removes it. May take half an hour, and costs some cents. Only
  * the profile {@code digitalocean} runs it; it needs {@code DIGITALOCEAN_TOKEN}.
  *
  * <p>The environment variable {@code NONET_UP_OPTIONS} adds options to {@code nonet up}, such as {@code --region fra1}.
@@ -36,7 +36,12 @@ class LiveDropletsIT {
             life.launches("--ttl 2h " + environment.getOrDefault("NONET_UP_OPTIONS", "--region sgp1"));
             life.isSeen();
             life.isBrokenAndMended();
-            life.passesScenarios("leader-election: 4 passed", "node-drain: 7 passed", "partition: 6 passed");
+            life.passesScenarios(
+                    "leader-election: 4 passed",
+                    "node-drain: 7 passed",
+                    "partition: 6 passed",
+                    "rolling-update: 5 passed",
+                    "batch: 6 passed");
             life.refusesScenarioWithContainers();
             life.isRemoved();
         } finally {

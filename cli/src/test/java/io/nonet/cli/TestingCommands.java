@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,7 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 
 /**
  * Runs {@code nonet} commands, each in its own process.
@@ -30,6 +34,25 @@ record TestingCommands(Path folder, URI api, String token) {
 
     /** Runs a {@code nonet} command until it ends. Words of the command line may be in single quotes. */
     Ended run(Duration limit, String line) {
+        return run(limit, "nonet " + line, command(line));
+    }
+
+    /** Runs a command until it prints a text, then gives it a signal, and waits for its end. */
+    void stopAt(String text, Duration limit, String line, Consumer<Process> signal) throws IOException {
+        Path output = Files.createTempFile(folder, "output-", "");
+        Process process = start(command(line), output);
+        try {
+            Awaitility.await(text)
+                    .atMost(limit)
+                    .untilAsserted(() -> assertThat(output).content().contains(text));
+            signal.accept(process);
+            assertThat(process.onExit()).succeedsWithin(limit);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static List<String> command(String line) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -40,7 +63,7 @@ record TestingCommands(Path folder, URI api, String token) {
         WORD.matcher(line)
                 .results()
                 .forEach(word -> command.add(word.group(1) == null ? word.group(2) : word.group(1)));
-        return run(limit, "nonet " + line, command);
+        return command;
     }
 
     /** Runs a shell script until it ends. */

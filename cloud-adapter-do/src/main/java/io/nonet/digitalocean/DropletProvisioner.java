@@ -23,9 +23,12 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -363,6 +366,42 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
     /** The run of a cluster; empty if it has no local state. */
     public Optional<RunId> run(String cluster) {
         return state(cluster).read().map(DropletCluster::run);
+    }
+
+    /** The local state has only the price of all droplets together, so this takes them for equal. */
+    @Override
+    public Optional<BigDecimal> cost(String cluster, Instant until) {
+        return state(cluster).read().map(known -> {
+            int count = known.topology().nodes().size();
+            BigDecimal each = known.hourly().divide(BigDecimal.valueOf(count), MathContext.DECIMAL64);
+            return Quote.cost(
+                    List.of(new Quote.Line(count, "any", each)),
+                    Duration.between(known.run().started(), until));
+        });
+    }
+
+    /** The names of this folder's clusters. Connects to nothing. */
+    public List<String> names() {
+        return LocalState.all(workingDirectory).stream()
+                .filter(LocalState::exists)
+                .map(LocalState::name)
+                .toList();
+    }
+
+    /** The runs of this folder that a process has launched only for itself, and did not remove before it ended. */
+    public List<RunId> abandoned() {
+        List<RunId> runs = new ArrayList<>();
+        for (LocalState state : LocalState.all(workingDirectory)) {
+            try {
+                state.read()
+                        .filter(known -> !known.lease().detached()
+                                && !known.lease().owner().isAlive())
+                        .ifPresent(known -> runs.add(known.run()));
+            } catch (EnvironmentUnusableException unreadable) {
+                // Its owner is unknown, so it stays until it expires.
+            }
+        }
+        return runs;
     }
 
     /** The price of a cluster, such as {@code $0.10716 an hour}; empty if it has no local state. */

@@ -40,7 +40,7 @@ public record LaunchPlan(
     private static final int CALLS_NEEDED = 100;
 
     /** The Debian release of the machine image. */
-    private static final int DEBIAN = 12;
+    private static final int DEBIAN = 13;
 
     /** The number of /24 ranges from 10.64.0.0 to 10.127.255.0. DigitalOcean uses those from 10.229 up itself. */
     private static final int RANGES = 64 * 256;

@@ -45,6 +45,10 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
     }
 
     private BigDecimal cost(Duration life) {
+        return cost(lines, life);
+    }
+
+    static BigDecimal cost(List<Line> lines, Duration life) {
         BigDecimal seconds = BigDecimal.valueOf(life.toSeconds());
         return lines.stream()
                 .map(line -> line.priceHourly()

@@ -48,7 +48,7 @@ class LaunchPlanTest {
         Quote quote = account.here().check(account.plan());
         assertThat(quote).hasToString("9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10716 an hour");
         assertThat(quote.untilExpiry()).isEqualByComparingTo("0.43");
-        assertThat(quote.image()).isEqualTo("debian-12-x64");
+        assertThat(quote.image()).isEqualTo("debian-13-x64");
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,6 +57,11 @@ public interface Provisioner {
 
     /** The cluster of this name, complete or not; empty if there is none. */
     Optional<ProvisionedCluster> find(String cluster);
+
+    /** About how many US dollars a cluster has cost until then; empty if it costs nothing, or does not exist. */
+    default Optional<BigDecimal> cost(String cluster, Instant until) {
+        return Optional.empty();
+    }
 
     /** All clusters, complete or not, ordered by name. */
     List<ProvisionedCluster> list();

@@ -8,7 +8,6 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.ShutdownHook;
-import io.nonet.cluster.SoleUse;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
 import io.nonet.observe.Observation;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -48,8 +46,6 @@ final class ClusterPool implements AutoCloseable {
     private static final Duration LIFETIME = Duration.ofHours(12);
     /** How long to wait for launches when the process is stopped. Surefire kills a forked process 30 s after it was told to stop. */
     private static final long LAUNCH_STOP_SECONDS = 10;
-    /** How long to wait for an interrupted test, which may have to heal its faults. */
-    private static final long TEST_STOP_SECONDS = 30;
 
     private final Supplier<Provisioner> connect;
     private final Path workingDirectory;
@@ -85,7 +81,8 @@ final class ClusterPool implements AutoCloseable {
         this.connect = connect;
         this.workingDirectory = workingDirectory;
         this.clock = clock;
-        this.attached = attached.map(AttachedCluster::new);
+        this.attached =
+                attached.map(name -> new AttachedCluster(name, this::launcher, this::requireNotStopping, clock));
         stopping = !stopAtShutdown.add();
     }
 
@@ -306,18 +303,6 @@ final class ClusterPool implements AutoCloseable {
         runs.forEach(TestRun::recordInterrupt);
     }
 
-    /** A cluster that tests use one after the other. */
-    private abstract static class ReusedCluster {
-        // Not a lock, because a test may end on another thread than it began on.
-        final Semaphore inUse = new Semaphore(1, true);
-
-        /** Resets the cluster for a test. */
-        abstract Cluster prepare(ClusterRequest request, TestRun run);
-
-        /** @param keep whether the test asks to keep the cluster as it is */
-        abstract void giveBack(boolean keep);
-    }
-
     /** The cluster of all tests with the same topology. It is launched for the first one. */
     private final class SharedCluster extends ReusedCluster {
         /** The number of test classes that use this cluster. */
@@ -360,10 +345,8 @@ final class ClusterPool implements AutoCloseable {
                 throw new StateNotRestoredException(
                         current, "has faults that an earlier test did not close: " + String.join(", ", faults));
             }
-            ClusterReset reset = new ClusterReset(cluster);
-            QuickVotes quick = new QuickVotes(cluster);
-            try (quick) {
-                reset.run();
+            try (QuickVotes quick = new QuickVotes(cluster)) {
+                new ClusterReset(cluster).run(quick::begin);
             }
             return cluster;
         }
@@ -412,113 +395,6 @@ final class ClusterPool implements AutoCloseable {
                 }
             } finally {
                 inUse.release();
-            }
-        }
-    }
-
-    /**
-     * A running cluster that this process did not launch, for tests with the system property {@code nonet.cluster}.
-     *
-     * <p>Tests use it one after the other. It is reset before each test, and at the end or when the process is stopped. It is never
-     * removed. A lock keeps other processes from testing it at the same time.
-     */
-    private final class AttachedCluster extends ReusedCluster {
-        private final String name;
-        /** The thread of the test that uses the cluster. */
-        private volatile @Nullable Thread userThread;
-        /** Whether the last test asked to keep its state. */
-        private volatile boolean keepState;
-        /** Null until the first test uses the cluster; there is nothing to reset before. */
-        private volatile @Nullable SoleUse lock;
-
-        AttachedCluster(String name) {
-            this.name = name;
-        }
-
-        @Override
-        Cluster prepare(ClusterRequest request, TestRun run) {
-            requireNotStopping();
-            userThread = Thread.currentThread();
-            Cluster cluster = launcher().attach(name, run.timeline());
-            request.requireFit("this test", cluster.topology());
-            if (lock == null) {
-                lock = SoleUse.begin(cluster.directory());
-            }
-            Optional<String> faults = activeFaults(cluster);
-            faults.ifPresent(warning -> {
-                LOG.warn("{}", warning);
-                run.timeline().record(Observation.Step.warning(warning));
-            });
-            try {
-                new ClusterReset(cluster).run();
-            } catch (StateNotRestoredException | MachineException e) {
-                if (faults.isEmpty()) {
-                    throw e;
-                }
-                throw new EnvironmentUnusableException(
-                        e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
-            }
-            return cluster;
-        }
-
-        /** Such a thread would wait for itself. */
-        private void requireNoUseByThisThread() {
-            if (inUse.availablePermits() == 0 && Thread.currentThread().equals(userThread)) {
-                throw new EnvironmentUnusableException(
-                        "This test needs two clusters at once, but nonet.cluster chooses " + name + " for both.",
-                        "Run it without nonet.cluster.");
-            }
-        }
-
-        /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
-        private Optional<String> activeFaults(Cluster cluster) {
-            List<String> faults = cluster.directory().activeFaults();
-            return faults.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)
-                            + "; nonet heal --name " + name + " heals them.");
-        }
-
-        @Override
-        void giveBack(boolean keep) {
-            keepState = keep;
-            userThread = null;
-        }
-
-        private void close() {
-            resetUnlessKept();
-            SoleUse held = lock;
-            if (held != null) {
-                held.close();
-            }
-        }
-
-        /** Interrupts the current test and resets the cluster, because the process is being stopped. */
-        private void stop() {
-            Thread test = userThread;
-            if (test != null) {
-                test.interrupt();
-            }
-            try {
-                if (inUse.tryAcquire(TEST_STOP_SECONDS, TimeUnit.SECONDS)) {
-                    inUse.release();
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            resetUnlessKept();
-        }
-
-        private void resetUnlessKept() {
-            if (lock == null || keepState) {
-                return;
-            }
-            try {
-                Cluster cluster = attach(name);
-                activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
-                new ClusterReset(cluster).run();
-            } catch (EnvironmentUnusableException | StateNotRestoredException | MachineException e) {
-                LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());
             }
         }
     }

@@ -55,7 +55,7 @@ final class ClusterReset {
     private static final Duration LOG_AFTER = Duration.ofSeconds(15);
 
     /** The readiness check writes it. */
-    private static final String READINESS_KEY = "nonet/ready";
+    static final String READINESS_KEY = "nonet/ready";
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private final Cluster cluster;
@@ -75,8 +75,14 @@ final class ClusterReset {
      * @throws StateNotRestoredException if this fails, also because a machine is down; the cluster must not be used any more
      */
     void run() {
+        run(() -> {});
+    }
+
+    /** @param beforeRemoval runs once all services are started, and before anything is deleted */
+    void run(Runnable beforeRemoval) {
         try {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
+            beforeRemoval.run();
             Awaitility.await("clean state of cluster " + cluster.name())
                     .pollDelay(Duration.ZERO)
                     .pollInterval(POLL)

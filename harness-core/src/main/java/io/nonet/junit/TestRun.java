@@ -36,6 +36,7 @@ final class TestRun implements LaunchFailure {
 
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
+    private volatile Runnable beforeEnd = () -> {};
     private volatile boolean isGivenBack;
     private volatile boolean finished;
 
@@ -49,6 +50,11 @@ final class TestRun implements LaunchFailure {
     void use(Cluster borrowed, Runnable whenFinished) {
         cluster = borrowed;
         giveBack = whenFinished;
+    }
+
+    /** Lets its cluster record something just before the verdict. */
+    void beforeEnd(Runnable action) {
+        beforeEnd = action;
     }
 
     Cluster cluster() {
@@ -155,6 +161,7 @@ final class TestRun implements LaunchFailure {
         }
         RunFinished result = result(failure);
         boolean needsExplaining = result.verdict() != Verdict.PASSED && !TestFailure.isAbort(failure);
+        beforeEnd.run();
         // First, because saving logs and state takes seconds.
         record.finish(result.verdict(), result.reason());
         if (needsExplaining) {

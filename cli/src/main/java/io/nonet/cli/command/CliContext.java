@@ -8,6 +8,7 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.digitalocean.DropletPlace;
 import io.nonet.digitalocean.DropletProvisioner;
+import io.nonet.digitalocean.RunId;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.pipeline.internal.host.Host;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -72,6 +74,24 @@ public record CliContext(
     /** Whether a cluster was launched on DigitalOcean from this working directory. */
     public boolean isOnDigitalOcean(String cluster) {
         return droplets.has(cluster);
+    }
+
+    /** For a command that launches a cluster in Docker: its user may believe that it runs on this folder's droplets. */
+    public void warnOfDroplets() {
+        List<String> abandoned =
+                droplets.abandoned().stream().map(RunId::cluster).toList();
+        droplets.names().stream()
+                .filter(name -> !abandoned.contains(name))
+                .forEach(name -> terminal.say("nonet: warning: this launches a cluster in your local Docker. Cluster "
+                        + name + " on DigitalOcean is not used, and still costs money; --cluster " + name
+                        + " runs scenarios and trials there."));
+        warnOfAbandonedDroplets();
+    }
+
+    public void warnOfAbandonedDroplets() {
+        droplets.abandoned()
+                .forEach(run -> terminal.say("nonet: warning: a command that was killed has left run " + run
+                        + " on DigitalOcean, which costs money. Remove it: ./nonet sweep --on digitalocean"));
     }
 
     /**

@@ -24,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code nonet up} for a launch on DigitalOcean, and its preparation: shows what it costs, and creates nothing before the
+ * The options for a launch on DigitalOcean, and its preparation: shows what it costs, and creates nothing before the
  * user has accepted the price.
  */
 final class CloudLaunch extends CommandOptions {
     /** The names of these options. */
-    static final List<String> OPTIONS = List.of("--region", "--size", "--max-cost", "--dry-run", "--yes", "--operator");
+    static final List<String> OPTIONS = List.of("--region", "--size", "--max-cost", "--yes", "--operator");
 
     /** Shorter than on Docker, since droplets cost money every hour. */
     static final Duration DEFAULT_LIFETIME = Duration.ofHours(4);
@@ -65,11 +66,6 @@ final class CloudLaunch extends CommandOptions {
             paramLabel = "DOLLARS",
             description = "On DigitalOcean: the highest price per hour for all droplets together, such as 0.15.")
     private @Nullable BigDecimal mostCost;
-
-    @Option(
-            names = "--dry-run",
-            description = "On DigitalOcean: only check whether the launch is possible, and what it costs.")
-    boolean dryRun;
 
     @Option(names = "--yes", description = "On DigitalOcean: accept the price without being asked.")
     private boolean yes;
@@ -108,6 +104,7 @@ final class CloudLaunch extends CommandOptions {
         if (mostCost != null && (mostCost.signum() <= 0 || Math.abs((long) mostCost.scale()) > MOST_DIGITS)) {
             throw wrong("--max-cost: expected dollars an hour above 0, such as 0.15, found " + mostCost);
         }
+        context.warnOfAbandonedDroplets();
         Instant started = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         String tail = String.format("%04x", new SecureRandom().nextInt(0x10000));
         RunId run = new RunId(topology.name(), started, tail);
@@ -117,6 +114,14 @@ final class CloudLaunch extends CommandOptions {
             requireAmd64(context.engine().get().imageArchitecture(topology.versions()));
         }
         return context.droplets().account().check(plan);
+    }
+
+    /** The options that repeat the launch. Whoever repeats it accepts the price anew. */
+    List<String> words() {
+        List<String> words = new ArrayList<>(List.of("--on", "digitalocean", "--region", String.valueOf(region)));
+        sizes.forEach(size -> words.addAll(List.of("--size", size)));
+        Optional.ofNullable(mostCost).ifPresent(cost -> words.addAll(List.of("--max-cost", cost.toString())));
+        return words;
     }
 
     private Map<Role, String> sizes() {

@@ -62,6 +62,7 @@ public record Launch(
 
     public static Launch onDocker(
             CliContext context, Topology topology, Duration lifetime, Duration limit, Keep keep, String command) {
+        context.warnOfDroplets();
         DockerProvisioner docker = context.engine().get();
         Map<String, String> images = Map.of("nonet/machine", docker.imageId(topology.versions()));
         return new Launch(context, docker, images, topology, lifetime, limit, keep, command);

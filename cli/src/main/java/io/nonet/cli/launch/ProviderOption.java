@@ -22,6 +22,16 @@ final class ProviderOption extends CommandOptions {
         return provider == Provider.DIGITALOCEAN;
     }
 
+    /** Whether the value of {@code --binaries} is a word, as it must be on DigitalOcean. On Docker it is a folder. */
+    boolean isWord(String binaries) {
+        if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
+            requireCloudFor("--binaries");
+        } else if (isCloud()) {
+            throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
+        }
+        return isCloud();
+    }
+
     /** Checks that an option was not given for Docker. */
     void requireCloudFor(String option) {
         if (!isCloud() && isGiven(option)) {

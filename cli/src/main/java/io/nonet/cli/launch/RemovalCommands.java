@@ -23,7 +23,9 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -116,8 +118,8 @@ public final class RemovalCommands {
             description = {
                 "Removes clusters that have expired, whose launch was interrupted, or whose test run has"
                         + " ended. Removes clusters in use only with --all.",
-                "On DigitalOcean it removes runs that have expired, or that are old enough for --older-than;"
-                        + " it cannot tell there whether the process that launched a run has ended. It never touches"
+                "On DigitalOcean it removes runs that have expired, or that are old enough for --older-than,"
+                        + " and those that a killed command has left in this folder. It never touches"
                         + " resources that are not Nonet's."
             },
             footer = {
@@ -165,6 +167,7 @@ public final class RemovalCommands {
                 new CloudRemoval(context).sweep(age, Optional.ofNullable(name), dryRun);
                 return ExitCode.OK;
             }
+            context.warnOfAbandonedDroplets();
             DockerProvisioner provisioner = context.engine().get();
             ClusterLauncher launcher = context.launcher(provisioner);
             int swept = 0;
@@ -279,17 +282,25 @@ public final class RemovalCommands {
             List<RunResources> runs = context.droplets().account().overdue(olderThan).stream()
                     .filter(found -> cluster.map(found.run().cluster()::equals).orElse(true))
                     .toList();
+            Map<RunId, String> reasons = new LinkedHashMap<>();
+            context.droplets().abandoned().stream()
+                    .filter(run -> cluster.map(run.cluster()::equals).orElse(true))
+                    .forEach(run -> reasons.put(run, "whose command has ended"));
+            runs.forEach(found -> reasons.put(found.run(), age(found) + ": " + found));
             List<String> failures = new ArrayList<>();
-            for (RunResources found : runs) {
+            for (RunId run : reasons.keySet()) {
                 context.terminal()
-                        .print((dryRun ? "Would remove run " : "Removing run ") + found.run() + ", " + age(found) + ": "
-                                + found + ".");
+                        .print((dryRun ? "Would remove run " : "Removing run ") + run + ", " + reasons.get(run) + ".");
                 if (!dryRun) {
                     // If one run cannot be removed, still remove the others: they cost money.
                     try {
-                        remove(found.run(), Optional.of(found));
+                        remove(
+                                run,
+                                runs.stream()
+                                        .filter(found -> found.run().equals(run))
+                                        .findFirst());
                     } catch (DigitalOceanException | EnvironmentUnusableException e) {
-                        failures.add(found.run() + ": " + e.getMessage());
+                        failures.add(run + ": " + e.getMessage());
                     }
                 }
             }
@@ -298,7 +309,7 @@ public final class RemovalCommands {
                         "Some runs could not be removed and still cost money: " + String.join("; ", failures),
                         "Run nonet sweep again, or remove one run: nonet down --on digitalocean --run ID.");
             }
-            if (runs.isEmpty()) {
+            if (reasons.isEmpty()) {
                 context.terminal().say("There is nothing to sweep on DigitalOcean.");
             }
         }

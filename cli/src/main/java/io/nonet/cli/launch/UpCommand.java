@@ -102,6 +102,11 @@ public final class UpCommand extends CliCommand {
             description = "Then serve its dashboard until Ctrl-C, as nonet dashboard does; the cluster stays.")
     private boolean dashboard;
 
+    @Option(
+            names = "--dry-run",
+            description = "On DigitalOcean: only check whether the launch is possible, and what it costs.")
+    private boolean dryRun;
+
     @Mixin
     private final TopologyOptions options = new TopologyOptions();
 
@@ -118,7 +123,10 @@ public final class UpCommand extends CliCommand {
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
         boolean upload =
                 options.choice().binaries().filter("upload"::equalsIgnoreCase).isPresent();
-        checkBinaries();
+        provider.requireCloudFor("--dry-run");
+        if (options.choice().binaries().filter(provider::isWord).isPresent()) {
+            options.choice().ignoreBinaries();
+        }
         Topology topology = topology();
         warn(Release.warnings(topology));
         if (provider.isCloud()) {
@@ -128,7 +136,7 @@ public final class UpCommand extends CliCommand {
         }
         // Else the clients pull Envoy's image once a job needs it.
         if (topology.connect()
-                && !cloud.dryRun
+                && !dryRun
                 && (topology.offline() || context.environment().containsKey(EnvoyImages.VARIABLE))) {
             try {
                 EnvoyImages.provide(context.attach(topology.name()));
@@ -136,23 +144,11 @@ public final class UpCommand extends CliCommand {
                 warn(List.of(String.valueOf(e.getMessage())));
             }
         }
-        if (dashboard && !cloud.dryRun) {
+        if (dashboard && !dryRun) {
             // With --json, standard output has only the JSON object.
             DashboardCommand.show(context, topology.name(), 0, false, json ? terminal::say : terminal::print);
         }
         return ExitCode.OK;
-    }
-
-    /** {@code --binaries} takes a folder on Docker, and a word on DigitalOcean. */
-    private void checkBinaries() {
-        options.choice().binaries().ifPresent(binaries -> {
-            if ("upload".equalsIgnoreCase(binaries) || "download".equalsIgnoreCase(binaries)) {
-                provider.requireCloudFor("--binaries");
-                options.choice().ignoreBinaries();
-            } else if (provider.isCloud()) {
-                throw wrong("--binaries: expected download or upload on DigitalOcean, found " + binaries);
-            }
-        });
     }
 
     private String repeatCommand(Topology topology) {
@@ -187,7 +183,7 @@ public final class UpCommand extends CliCommand {
     private void launchOnDigitalOcean(Topology topology, boolean upload) {
         Duration chosen = isGiven("--ttl") ? lifetime : CloudLaunch.DEFAULT_LIFETIME;
         Quote quote = cloud.quote(context, topology, chosen, upload);
-        if (cloud.dryRun) {
+        if (dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));
         } else {
             context.droplets().requireFreeName(topology.name());

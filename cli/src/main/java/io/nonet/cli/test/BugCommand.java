@@ -77,6 +77,7 @@ public final class BugCommand extends CliCommand {
         names.stream().filter(name -> !bugs.containsKey(name)).findFirst().ifPresent(name -> {
             throw wrong("there is no bug '" + name + "'; these are known: " + String.join(", ", bugs.keySet()));
         });
+        context.warnOfDroplets();
         Map<String, Topology> topologies = new TreeMap<>();
         bugs.forEach((name, bug) -> {
             Agent agent = Bugs.agent(name);

@@ -1,5 +1,7 @@
 package io.nonet.cli.test;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliCommand;
@@ -7,8 +9,10 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Table;
+import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
+import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.junit.Scenario;
@@ -29,6 +33,7 @@ import io.nonet.topology.Versions;
 import io.nonet.trial.internal.run.ParsedJobs;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -138,9 +143,10 @@ public final class ScenarioCommand extends CliCommand {
                         + " recorded.",
                 "A topology file, by default nonet.yaml in this folder, gives all scenarios its versions and the agents' configuration. Some also run on the nodes of a layout or of its groups; with --layout, one that does not says what it needs.",
                 "With --cluster they run on an existing cluster from nonet up. It is reset before each test"
-                        + " and at the end: ALL JOBS, KEYS, SESSIONS AND SERVICES IN IT ARE REMOVED. It must have"
+                        + " and at the end: ALL JOBS, KEYS, SESSIONS AND SERVICES IN IT ARE REMOVED, after a backup. It must have"
                         + " the nodes that the scenario needs (see nonet scenario list),"
                         + " and no other process may test it at the same time.",
+                "With --on digitalocean they share one cluster of droplets. The command tells its price and asks first, and removes it at the end.",
                 "Exit codes: 0 all passed, 1 a test failed, 2 inconclusive, 3 unsupported environment. Ctrl-C"
                         + " removes launched clusters, or resets yours."
             },
@@ -148,6 +154,7 @@ public final class ScenarioCommand extends CliCommand {
                 "  ./nonet scenario run leader-election node-drain",
                 "  ./nonet scenario run leader-election partition --layout three --acl",
                 "  ./nonet scenario run node-drain --cluster nonet",
+                "  ./nonet scenario run partition batch --on digitalocean --region sgp1",
                 "  ./nonet scenario run snapshot-rebuild --mistake",
                 "  ./nonet scenario run own-job --job web.nomad",
                 "  ./nonet scenario run leader-election --consul 1.13.9 --nomad 1.4.3",
@@ -197,8 +204,17 @@ public final class ScenarioCommand extends CliCommand {
         @Mixin
         private final TopologyOptions options = new TopologyOptions();
 
+        @Mixin
+        private final CloudRun cloud = new CloudRun();
+
+        @Option(
+                names = "--dry-run",
+                description = "On DigitalOcean: only check whether the launch is possible, and what it costs.")
+        private boolean dryRun;
+
         @Override
         public Integer call() {
+            checkProvider();
             ShippedScenarios shipped = ShippedScenarios.find();
             List<ScenarioDescription> chosen = names.stream()
                     .distinct()
@@ -267,8 +283,70 @@ public final class ScenarioCommand extends CliCommand {
                                 some.stream(), fit.settings().words(List.of(JobCluster.ALLOW_PRIVILEGED)).stream())
                         .toList());
             });
+            if (cloud.isChosen()) {
+                words.replaceAll((name, some) ->
+                        Stream.concat(some.stream(), cloud.words().stream()).toList());
+            }
             settings.apply(context.workingDirectory(), ownJob, words, keep);
+            if (cloud.isChosen()) {
+                return runOnDroplets(chosen, topologies, tags);
+            }
+            if (cluster.isEmpty()) {
+                context.warnOfDroplets();
+            }
             return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();
+        }
+
+        private void checkProvider() {
+            cloud.check(options.choice().binaries(), "--cluster");
+            if (cloud.isChosen()) {
+                options.choice().ignoreBinaries();
+            }
+            if (dryRun && !cloud.isChosen()) {
+                throw wrong("--dry-run: expected with --on digitalocean only");
+            }
+            if (keep == Keep.ALWAYS && cloud.isChosen()) {
+                throw wrong(
+                        "--keep always: expected without --on digitalocean, which removes its cluster; nonet up launches one that stays");
+            }
+        }
+
+        /** All scenarios share the largest of their clusters, or that of the user's job. */
+        private int runOnDroplets(
+                List<ScenarioDescription> chosen, Map<String, Topology> topologies, Map<String, String> tags) {
+            Topology shared = job != null
+                    ? requireNonNull(topologies.get(ScenarioSettings.OWN_JOB))
+                    : Collections.max(topologies.values(), Comparator.comparingInt(one -> one.nodes()
+                            .size()));
+            chosen.forEach(scenario -> requireFitOnDroplets(scenario, shared));
+            if (dryRun) {
+                cloud.dryRun(context, shared, false);
+                return ExitCode.OK;
+            }
+            String command =
+                    "./nonet scenario run " + String.join(" ", names) + " " + HumanText.commandLine(cloud.words());
+            return cloud.run(context, shared, command, name -> {
+                Topology found = context.open(name).topology();
+                topologies.replaceAll((scenario, planned) -> found);
+                System.setProperty("nonet.cluster", name);
+                return new ScenarioRunner(context, chosen, repeat, Optional.empty(), topologies, tags).run();
+            });
+        }
+
+        private static void requireFitOnDroplets(ScenarioDescription scenario, Topology shared) {
+            if (scenario.fresh()) {
+                throw new EnvironmentUnusableException(
+                        "Scenario " + scenario.name() + " needs a new cluster for each of its tests.",
+                        "Run it without --on digitalocean.");
+            }
+            try {
+                scenario.requireFit(shared);
+            } catch (EnvironmentUnusableException e) {
+                throw new EnvironmentUnusableException(
+                        "On DigitalOcean all scenarios share one cluster. " + e.problem(),
+                        "Run " + scenario.name() + " by a command of its own.",
+                        e);
+            }
         }
 
         private Topology fitted(JobCluster cluster, Topology base, List<JobFile> files) {
@@ -290,7 +368,9 @@ public final class ScenarioCommand extends CliCommand {
                     .flatMap(ScenarioPlan::warnings)
                     .distinct()
                     .toList());
-            plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildNonDefaultImages);
+            if (!cloud.isChosen() || job != null) {
+                plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildNonDefaultImages);
+            }
             return plans;
         }
     }

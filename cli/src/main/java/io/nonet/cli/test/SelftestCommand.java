@@ -69,6 +69,7 @@ public final class SelftestCommand extends CliCommand {
                 .acl(false)
                 .plainApi(false)
                 .build();
+        context.warnOfDroplets();
         context.host().buildNonDefaultImages(topology);
         warn(Release.of(topology).stream()
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)

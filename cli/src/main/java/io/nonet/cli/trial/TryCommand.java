@@ -1,11 +1,13 @@
 package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HelpGroups;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.test.RunProgress;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
@@ -18,6 +20,7 @@ import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.launch.FittedJob;
 import io.nonet.pipeline.internal.read.JobList;
 import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.read.LooseFiles;
@@ -27,6 +30,7 @@ import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.reports.model.RepositoryReport;
 import io.nonet.scenarios.trial.DryRun;
+import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.InvalidPathException;
@@ -34,6 +38,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,6 +67,7 @@ import picocli.CommandLine.Parameters;
             "  ./nonet try web.nomad --layout three --plain-api",
             "  ./nonet try jobs/ --request 'shop POST /orders item=7'",
             "  ./nonet try db.nomad --max-outage 60s --check ./write-then-read.sh",
+            "  ./nonet try web.nomad --on digitalocean --region sgp1 --max-cost 0.15",
             "  ./nonet try web.nomad --cluster nonet --json | jq .disturbances"
         })
 public final class TryCommand extends CliCommand {
@@ -80,11 +87,14 @@ public final class TryCommand extends CliCommand {
     @Option(
             names = "--dry-run",
             description =
-                    "Launch no cluster. Tell of each job whether it can run, on what cluster, and what is missing. Searches folders below, too. Exits with 1 if one cannot run.")
+                    "Launch no cluster. Tell of each job whether it can run, on what cluster, and what is missing. Searches folders below, too. Exits with 1 if one cannot run. On DigitalOcean, tell the price.")
     private boolean dryRun;
 
     @Mixin
     private final FixOptions fix = new FixOptions();
+
+    @Mixin
+    private final CloudRun cloud = new CloudRun();
 
     @Mixin
     final JobChoice choice = new JobChoice();
@@ -117,6 +127,7 @@ public final class TryCommand extends CliCommand {
                 .add(
                         "The cluster",
                         "--layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --offline --client-disks")
+                .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add(
                         "The run and its output",
                         "--parallel --hold --seed --json --sarif --junit --markdown --verbose --debug")
@@ -126,7 +137,11 @@ public final class TryCommand extends CliCommand {
     @Override
     public Integer call() {
         RunProgress.logNoFailures();
-        Settings given = job.settings();
+        cloud.check(job.settings().text(TopologyKeys.BINARIES), "--cluster", "--parallel", "--fix");
+        Settings given = cloud.isChosen() ? job.settings().without(List.of(TopologyKeys.BINARIES)) : job.settings();
+        if (!cloud.isChosen() && !dryRun && !given.has(ClusterChoice.CLUSTER)) {
+            context.warnOfDroplets();
+        }
         TopologyChoice topology = new TopologyChoice(context.host(), given);
         JobArguments named = new JobArguments(context.workingDirectory(), arguments);
         Optional<JobsFile> file = jobsFile(topology, named);
@@ -171,16 +186,19 @@ public final class TryCommand extends CliCommand {
     private int tryFiles(Settings given, TopologyChoice topology) {
         choice.requireNone();
         List<Path> files = arguments.stream().map(this::path).toList();
-        if (dryRun && given.has(TrialKeys.FROM)) {
+        if (onlyExamines() && given.has(TrialKeys.FROM)) {
             throw wrong("--from: expected without --dry-run, which deploys nothing over it");
         }
         fix.requireUsable(RequestReader.selection(given), files.stream().allMatch(JobPaths.INPUT::equals));
         reports.requireUsable(context, fix.isAsked());
         Frontend frontend = new TerminalFrontend(context, verbose);
-        LooseFiles list = new LooseFiles(context.host(), frontend, given, topology, files, dryRun);
+        LooseFiles list = new LooseFiles(context.host(), frontend, given, topology, files, onlyExamines());
         try (Pipeline pipeline = new Pipeline(list, frontend)) {
             if (fix.isAsked()) {
                 return fix(pipeline, list);
+            }
+            if (cloud.isChosen()) {
+                return tryOnDroplets(pipeline, context, this::tell, results -> finish(results, list));
             }
             return dryRun ? finishDryRun(pipeline.examineAll(), list) : finish(pipeline.tryOne(this::tell), list);
         }
@@ -202,8 +220,8 @@ public final class TryCommand extends CliCommand {
                     "--save-topology: expected with a job file, since each job of nonet.yaml has a cluster of its own");
         }
         reports.requireUsable(context, fix.isAsked());
-        Repository list =
-                choice.choose(file, given.without(List.of(TopologyKeys.CONFIG)), topology, frontend, arguments, dryRun);
+        Repository list = choice.choose(
+                file, given.without(List.of(TopologyKeys.CONFIG)), topology, frontend, arguments, onlyExamines());
         try (Pipeline pipeline = new Pipeline(list, frontend)) {
             if (fix.isAsked() || fix.writes()) {
                 if (arguments.size() != 1 || list.jobs().size() != 1) {
@@ -215,10 +233,42 @@ public final class TryCommand extends CliCommand {
                         false);
                 return fix(pipeline, list);
             }
+            if (cloud.isChosen()) {
+                if (list.jobs().size() != 1) {
+                    throw wrong(
+                            "--on digitalocean: expected with job files, or with the name of one job in nonet.yaml");
+                }
+                return tryOnDroplets(
+                        pipeline, context.in(file.folder()), any -> {}, results -> finishJobs(results, list));
+            }
             terminal.say((dryRun ? "Examining " : "Trying ")
                     + HumanText.count(list.jobs().size(), "job") + " of " + file.name());
             return finishJobs(dryRun ? pipeline.examineAll() : pipeline.tryAll(), list);
         }
+    }
+
+    /** On DigitalOcean a dry run tells the price of the trial instead. */
+    private boolean onlyExamines() {
+        return dryRun && !cloud.isChosen();
+    }
+
+    /** Reads the job in Docker first, so that a wrong file costs nothing. The result is written before the droplets are removed, which may fail. */
+    private int tryOnDroplets(
+            Pipeline pipeline, CliContext inFolder, Consumer<TrialOutcome> tell, Function<JobResults, Integer> finish) {
+        FittedJob fitted = pipeline.fitOne(cloud.words());
+        if (fitted.job().request().through().isPresent()) {
+            throw wrong("--through: expected without --on digitalocean, which has no containers beside the cluster");
+        }
+        Topology topology = fitted.cluster().topology();
+        if (dryRun) {
+            cloud.dryRun(inFolder, topology, json);
+            return ExitCode.OK;
+        }
+        return cloud.run(
+                inFolder,
+                topology,
+                fitted.command().apply(topology),
+                name -> finish.apply(pipeline.tryOn(name, fitted, tell)));
     }
 
     private int fix(Pipeline pipeline, JobList list) {

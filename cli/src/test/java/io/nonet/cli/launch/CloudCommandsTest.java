@@ -37,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,27 @@ class CloudCommandsTest {
                 .contains("9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10716 an hour, $0.43 for 4 h");
         assertThat(fake.everything()).isEqualTo(foreign);
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "batch partition --dry-run, 0",
+        "batch, 64",
+        "batch --yes --cluster mine, 64",
+        "batch --yes --keep always, 64",
+        "batch --yes --max-cost 0.01, 3",
+        "rolling-upgrade --yes, 3"
+    })
+    void scenariosCostNothingUnlessTheyCanRunAndThePriceIsAccepted(String arguments, int exit) {
+        Properties before = (Properties) System.getProperties().clone();
+        try {
+            assertThat(run(("scenario run " + arguments + " --on digitalocean --region sgp1").split(" ")))
+                    .as(terminal.said())
+                    .isEqualTo(exit);
+        } finally {
+            System.setProperties(before);
+        }
+        assertThat(fake.served()).noneMatch(call -> call.method().equals("POST"));
     }
 
     @Test

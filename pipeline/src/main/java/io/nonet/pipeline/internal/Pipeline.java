@@ -123,6 +123,33 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
+     * Fits a cluster to the only job, for a caller that launches it elsewhere.
+     *
+     * @param moreWords for the command that repeats the trial
+     * @throws JobFileException if the job cannot run
+     */
+    public FittedJob fitOne(List<String> moreWords) {
+        ReadJob job = readOne();
+        FittedJob fitted = fit(job, parse(job), moreWords);
+        job.cluster()
+                .fitting()
+                .announce(fitted.cluster(), job.request().files().get(0).name());
+        return fitted;
+    }
+
+    /** Tries such a job on that cluster. Otherwise as {@link #tryOne}. */
+    public JobResults tryOn(String cluster, FittedJob fitted, Consumer<TrialOutcome> tell) {
+        JobResults results = new JobResults(list, false);
+        Instant began = host.clock().instant();
+        TrialOutcome outcome = new TrialRunner(
+                        host, frontend, fitted.launchedAs(frontend.open(cluster).topology()))
+                .run(tell);
+        results.tried(
+                fitted.job(), outcome, Duration.between(began, host.clock().instant()));
+        return results;
+    }
+
+    /**
      * The request of the only job, and the trial of any version of it.
      *
      * @param trial is for a {@link Fix}

@@ -16,11 +16,15 @@ import java.util.Optional;
  *
  * @param base the topology to launch, or that of the running cluster
  * @param running the name of that; empty if new ones are launched
+ * @param isTemporary whether the command has launched that one, and will remove it
  * @param parallel how many clusters the user wants
  */
-public record ClusterChoice(Topology base, Optional<String> running, Optional<Integer> parallel, JobCluster fitting) {
+public record ClusterChoice(
+        Topology base, Optional<String> running, boolean isTemporary, Optional<Integer> parallel, JobCluster fitting) {
     public static final Key CLUSTER = Key.text(
-            "cluster", "NAME", "An existing cluster to run on. EVERYTHING IN IT IS REMOVED. Default: launch new ones.");
+            "cluster",
+            "NAME",
+            "An existing cluster to run on. EVERYTHING IN IT IS REMOVED, after a backup. Default: launch new ones.");
 
     public static final Key PARALLEL = Key.text(
             "parallel",
@@ -33,7 +37,7 @@ public record ClusterChoice(Topology base, Optional<String> running, Optional<In
         Optional<Integer> parallel = parallel(settings);
         Optional<String> running = running(settings);
         if (running.isEmpty()) {
-            return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, parallel, fitting);
+            return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, false, parallel, fitting);
         }
         choice.requireAtMostOfflineWith("--cluster");
         fitting.requireNoOptions("with --cluster");
@@ -42,7 +46,17 @@ public record ClusterChoice(Topology base, Optional<String> running, Optional<In
         }
         Topology topology = frontend.open(running.get()).topology();
         choice.requireOffline(topology);
-        return new ClusterChoice(topology, running, parallel, fitting);
+        return new ClusterChoice(topology, running, false, parallel, fitting);
+    }
+
+    /** The same trial on a cluster that the command has launched for it. */
+    public ClusterChoice launchedAs(Topology topology) {
+        return new ClusterChoice(topology, Optional.of(topology.name()), true, parallel, fitting);
+    }
+
+    /** The running cluster if it is the user's own, which must be left in good order. */
+    public Optional<String> usersOwn() {
+        return isTemporary ? Optional.empty() : running;
     }
 
     /** The name is checked, since it becomes that of a folder. */

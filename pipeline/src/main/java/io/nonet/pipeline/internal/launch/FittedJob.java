@@ -5,6 +5,7 @@ import io.nonet.scenarios.fit.FittedCluster;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.run.ParsedJobs;
 import io.nonet.trial.internal.run.TrialRequest;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -15,5 +16,14 @@ import java.util.function.Function;
 public record FittedJob(ReadJob job, ParsedJobs parsed, FittedCluster cluster, Function<Topology, String> command) {
     TrialRequest request() {
         return job.request();
+    }
+
+    /** The same job on a cluster that was launched for it. */
+    public FittedJob launchedAs(Topology topology) {
+        return new FittedJob(
+                new ReadJob(job.entry(), job.request(), job.cluster().launchedAs(topology), job.notChecked()),
+                parsed,
+                new FittedCluster(topology, cluster.assumed(), List.of()),
+                command);
     }
 }

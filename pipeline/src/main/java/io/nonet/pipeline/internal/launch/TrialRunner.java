@@ -97,7 +97,8 @@ public final class TrialRunner {
                 .calledFor()
                 .forEach((one, reason) ->
                         host.say(request.withoutSecrets("  with " + one.label() + ", since " + reason)));
-        TrialOutcome outcome = frontend.guard(running, progress::end, () -> runAndClose(tell));
+        TrialOutcome outcome =
+                frontend.guard(fitted.job().cluster().usersOwn(), progress::end, () -> runAndClose(tell));
         List<Path> folders =
                 clusters.stream().map(cluster -> cluster.folder().path()).toList();
         Path own = folders.get(0).resolve("report.html");
@@ -126,7 +127,10 @@ public final class TrialRunner {
                 tell.accept(outcome);
                 if (kept.isEmpty()) {
                     host.say("\n" + (outcome.result().survived() ? "" : "saving the logs, and ")
-                            + running.map(name -> "resetting cluster " + name)
+                            + fitted.job()
+                                    .cluster()
+                                    .usersOwn()
+                                    .map(name -> "resetting cluster " + name)
                                     .orElse(
                                             layout.shares().size() == 1
                                                     ? "removing the cluster"

@@ -1,0 +1,157 @@
+package io.nonet.junit;
+
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.ClusterLauncher;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Owner;
+import io.nonet.cluster.ProvisionedCluster;
+import io.nonet.cluster.SoleUse;
+import io.nonet.junit.ClusterReset.StateNotRestoredException;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Timeline;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running cluster that the pool did not launch, for tests with the system property {@code nonet.cluster}.
+ *
+ * <p>Tests use it one after the other. Its data is saved first. It is reset before each test, and at the end or when the process is stopped. It is never
+ * removed. A lock keeps other processes from testing it at the same time.
+ */
+final class AttachedCluster extends ReusedCluster {
+    private static final Logger LOG = LoggerFactory.getLogger(AttachedCluster.class);
+    /** How long to wait for an interrupted test, which may have to heal its faults. */
+    private static final long TEST_STOP_SECONDS = 30;
+
+    final String name;
+    private final Supplier<ClusterLauncher> launcher;
+    private final Runnable requireNotStopping;
+    private final Clock clock;
+    /** Whether it is the user's own, and was saved. One that a command has launched for this run is removed instead. */
+    private volatile boolean needsLastReset;
+    /** The thread of the test that uses the cluster. */
+    private volatile @Nullable Thread userThread;
+    /** Whether the last test asked to keep its state. */
+    private volatile boolean keepState;
+    /** Null until the first test uses the cluster. */
+    private volatile @Nullable SoleUse lock;
+
+    AttachedCluster(String name, Supplier<ClusterLauncher> launcher, Runnable requireNotStopping, Clock clock) {
+        this.launcher = launcher;
+        this.requireNotStopping = requireNotStopping;
+        this.clock = clock;
+        this.name = name;
+    }
+
+    @Override
+    Cluster prepare(ClusterRequest request, TestRun run) {
+        requireNotStopping.run();
+        userThread = Thread.currentThread();
+        ProvisionedCluster found = launcher.get().find(name);
+        Cluster cluster = launcher.get().attach(found, run.timeline());
+        boolean isTemporary = found.lease()
+                .filter(lease -> !lease.detached() && lease.owner().equals(Owner.current()))
+                .isPresent();
+        run.beforeEnd(() -> recordCost(run.timeline()));
+        request.requireFit("this test", cluster.topology());
+        if (lock == null) {
+            lock = SoleUse.begin(cluster.directory());
+        }
+        Optional<String> faults = activeFaults(cluster);
+        faults.ifPresent(warning -> {
+            LOG.warn("{}", warning);
+            run.timeline().record(Observation.Step.warning(warning));
+        });
+        try {
+            new ClusterReset(cluster).run(() -> {
+                if (!isTemporary && !needsLastReset) {
+                    new Backup(cluster).save();
+                    needsLastReset = true;
+                }
+            });
+        } catch (StateNotRestoredException | MachineException e) {
+            if (faults.isEmpty()) {
+                throw e;
+            }
+            throw new EnvironmentUnusableException(
+                    e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
+        }
+        return cluster;
+    }
+
+    private void recordCost(Timeline timeline) {
+        launcher.get().provisioner().cost(name, clock.instant()).ifPresent(dollars -> new Story(timeline)
+                .measure("cost of the cluster so far", dollars.doubleValue(), "USD"));
+    }
+
+    /** Such a thread would wait for itself. */
+    void requireNoUseByThisThread() {
+        if (inUse.availablePermits() == 0 && Thread.currentThread().equals(userThread)) {
+            throw new EnvironmentUnusableException(
+                    "This test needs two clusters at once, but nonet.cluster chooses " + name + " for both.",
+                    "Run it without nonet.cluster.");
+        }
+    }
+
+    /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
+    private Optional<String> activeFaults(Cluster cluster) {
+        List<String> faults = cluster.directory().activeFaults();
+        return faults.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Cluster " + name + " has active faults: " + String.join(", ", faults)
+                        + "; nonet heal --name " + name + " heals them.");
+    }
+
+    @Override
+    void giveBack(boolean keep) {
+        keepState = keep;
+        userThread = null;
+    }
+
+    void close() {
+        resetUnlessKept();
+        SoleUse held = lock;
+        if (held != null) {
+            held.close();
+        }
+    }
+
+    /** Interrupts the current test and resets the cluster, because the process is being stopped. */
+    void stop() {
+        if (!needsLastReset) {
+            return;
+        }
+        Thread test = userThread;
+        if (test != null) {
+            test.interrupt();
+        }
+        try {
+            if (inUse.tryAcquire(TEST_STOP_SECONDS, TimeUnit.SECONDS)) {
+                inUse.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        resetUnlessKept();
+    }
+
+    private void resetUnlessKept() {
+        if (!needsLastReset || keepState) {
+            return;
+        }
+        try {
+            Cluster cluster = launcher.get().attach(name, Timeline.start(clock));
+            activeFaults(cluster).ifPresent(warning -> LOG.warn("{}", warning));
+            new ClusterReset(cluster).run();
+        } catch (EnvironmentUnusableException | StateNotRestoredException | MachineException e) {
+            LOG.warn("The state of cluster {} was not restored: {}", name, e.getMessage());
+        }
+    }
+}

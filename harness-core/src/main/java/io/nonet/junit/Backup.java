@@ -1,0 +1,96 @@
+package io.nonet.junit;
+
+import io.nonet.client.ClientException;
+import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.nomad.NomadClient;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.Snapshots;
+import io.nonet.cluster.internal.IgnoredFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Saves what a user's cluster holds, before the first reset deletes it. */
+final class Backup {
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+    /** Beside the clusters' folders, so that it outlives them. No cluster's name begins with a dot. */
+    private static final String FOLDER = ".backups";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Cluster cluster;
+
+    Backup(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Saves snapshots unless the cluster is empty, and logs the command that restores them.
+     *
+     * @throws EnvironmentUnusableException if that fails; the cluster must not be reset then
+     */
+    void save() {
+        Path backups = cluster.directory().path().resolveSibling(FOLDER);
+        Path folder = backups.resolve(
+                cluster.name() + "-" + TIME.format(cluster.timeline().instant()));
+        try {
+            if (!holdsSomething()) {
+                return;
+            }
+            IgnoredFolder.create(backups);
+            new Story(cluster.timeline()).step("save the cluster's data in " + folder, () -> Snapshots.on(cluster)
+                    .save(folder));
+        } catch (IOException
+                | ConditionTimeoutException
+                | ClientException
+                | MachineException
+                | EnvironmentUnusableException e) {
+            throw new EnvironmentUnusableException(
+                    "Cannot save the data of cluster " + cluster.name() + " before its reset, so nothing was deleted: "
+                            + Story.reason(e),
+                    "Check it with nonet status --name " + cluster.name() + ", or use a new cluster.",
+                    e);
+        }
+        LOG.warn("""
+                The reset deletes the jobs and keys of cluster {}. They were saved, and this brings them back:
+                  nonet snapshot restore '{}' --name {}
+                It does not bring back the tasks' own files and memory, services and checks that you registered at an agent, or Vault's data.\
+                """, cluster.name(), folder.toString().replace("'", "'\\''"), cluster.name());
+    }
+
+    /** Waits for leaders: the reset may just have started the servers. */
+    private boolean holdsSomething() {
+        return Awaitility.await("an answer of the leaders")
+                .pollDelay(Duration.ZERO)
+                .atMost(ClusterReset.LIMIT)
+                .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
+                .until(() -> inNomad() || (cluster.topology().hasConsul() && inConsul()), any -> true);
+    }
+
+    private boolean inNomad() {
+        NomadClient nomad = cluster.nomad().inNamespace("*");
+        return !nomad.jobs().list().isEmpty()
+                || !nomad.variables().list().isEmpty()
+                || cluster.nomad().namespaces().list().size() > 1;
+    }
+
+    /** The mesh's entries are of many kinds, so a cluster with a mesh is always saved. */
+    private boolean inConsul() {
+        ConsulClient consul = cluster.consul();
+        return cluster.topology().connect()
+                || !AgentSystem.OWN_SERVICES.containsAll(
+                        consul.catalog().services().keySet())
+                || !consul.kv().keys("").stream().allMatch(ClusterReset.READINESS_KEY::equals);
+    }
+}
