@@ -3,13 +3,8 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
-import io.nonet.digitalocean.fake.ContainerDroplets;
-import io.nonet.digitalocean.fake.FakeBehavior;
-import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,19 +18,14 @@ class DropletLayoutIT {
 
     @Test
     void threeDropletsPassAPartitionAndADrain() throws Exception {
-        Clock clock = Clock.systemUTC();
-        try (ContainerDroplets hardware = ContainerDroplets.start(
-                        "three-" + ProcessHandle.current().pid(), clock);
-                FakeDigitalOcean fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0)) {
-            fake.addForeignResources();
-            Set<String> before = fake.everything();
-            TestingCommands nonet = new TestingCommands(folder, fake.uri(), FakeDigitalOcean.TOKEN);
+        try (TestingCloud cloud = new TestingCloud("three", folder)) {
+            TestingCommands nonet = cloud.nonet;
             DropletLife life = new DropletLife(nonet, NAME);
 
             TestingCommands.Ended launched = nonet.run(
                     LIMIT,
                     "up --on digitalocean --layout three --acl --plain-api --yes --region sgp1 --binaries upload --name "
-                            + NAME + " --operator " + hardware.operatorAddress());
+                            + NAME);
             assertThat(launched.exit()).as(launched.text()).isEqualTo(ExitCode.OK);
             assertThat(nonet.run(
                                     LIMIT,
@@ -47,7 +37,7 @@ class DropletLayoutIT {
             life.triesAJob();
             life.isRemoved();
 
-            assertThat(fake.everything()).isEqualTo(before);
+            cloud.assertNothingLeft();
         }
     }
 }

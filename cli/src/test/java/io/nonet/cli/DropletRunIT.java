@@ -3,13 +3,9 @@ package io.nonet.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
-import io.nonet.digitalocean.fake.ContainerDroplets;
-import io.nonet.digitalocean.fake.FakeBehavior;
-import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import io.nonet.digitalocean.fake.Distance;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,32 +15,56 @@ class DropletRunIT {
 
     @Test
     void nothingIsLeftAfterTheRunASignalOrAKill(@TempDir Path folder) throws Exception {
-        Clock clock = Clock.systemUTC();
-        try (ContainerDroplets hardware =
-                        ContainerDroplets.start("run-" + ProcessHandle.current().pid(), clock);
-                FakeDigitalOcean fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0)) {
-            fake.addForeignResources();
-            Set<String> before = fake.everything();
-            TestingCommands nonet = new TestingCommands(folder, fake.uri(), FakeDigitalOcean.TOKEN);
+        try (TestingCloud cloud = new TestingCloud("run", folder)) {
+            TestingCommands nonet = cloud.nonet;
             String trial =
                     "try " + Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
-                            + " --against none --layout single --on digitalocean --region sgp1 --yes --binaries upload --operator "
-                            + hardware.operatorAddress();
+                            + " --against none --layout single --on digitalocean --region sgp1 --yes";
 
             TestingCommands.Ended ended = nonet.run(LIMIT, trial);
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);
-            assertThat(fake.dropletsCreated()).isPositive();
+            assertThat(cloud.fake.dropletsCreated()).isPositive();
             assertThat(folder.resolve("runs/latest/report.html")).content().contains("cluster on digitalocean", "USD");
-            assertThat(fake.everything()).isEqualTo(before);
+            assertThat(folder.resolve("runs/latest/nodes")).isDirectoryRecursivelyContaining("glob:**/nomad.log");
+            cloud.assertNothingLeft();
 
             nonet.stopAt("Trying job", LIMIT, trial, Process::destroy);
-            assertThat(fake.everything()).isEqualTo(before);
+            cloud.assertNothingLeft();
 
             nonet.stopAt("[reserve]", LIMIT, trial, Process::destroyForcibly);
-            assertThat(fake.everything()).isNotEqualTo(before);
+            cloud.assertSomethingLeft();
             assertThat(nonet.run(LIMIT, trial + " --dry-run").output()).contains("sweep --on digitalocean");
             assertThat(nonet.run(LIMIT, "sweep --on digitalocean").exit()).isEqualTo(ExitCode.OK);
-            assertThat(fake.everything()).isEqualTo(before);
+            cloud.assertNothingLeft();
+        }
+    }
+
+    @Test
+    void junitTestsRunOnDropletsByAProperty(@TempDir Path folder) {
+        try (TestingCloud cloud = new TestingCloud("junit", folder)) {
+            TestingCommands.Ended ended = cloud.nonet.run(
+                    LIMIT,
+                    UsersBuild.class,
+                    "nonet.on=digitalocean nonet.region=sgp1 nonet.budget=0.05 nonet.keep=always");
+
+            assertThat(ended.output()).contains("passed: 2");
+            assertThat(cloud.fake.dropletsCreated()).isEqualTo(2);
+            cloud.assertNothingLeft();
+        }
+    }
+
+    /** One of the three sessions is cut about every 20 s. */
+    @Test
+    void aSoundJobSurvivesOnDistantDroplets(@TempDir Path folder) {
+        try (TestingCloud cloud =
+                new TestingCloud("far", folder, new Distance(Distance.FAR.roundTrip(), Duration.ofSeconds(60)))) {
+            TestingCommands.Ended ended = cloud.nonet.run(
+                    LIMIT.multipliedBy(2),
+                    "try " + Path.of("../examples/own-job-test/shop.nomad.hcl").toAbsolutePath()
+                            + " --against drained-client --layout three --on digitalocean --region sgp1 --yes");
+
+            assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);
+            cloud.assertNothingLeft();
         }
     }
 }

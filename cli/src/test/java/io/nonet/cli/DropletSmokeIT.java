@@ -1,13 +1,6 @@
 package io.nonet.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.nonet.digitalocean.fake.ContainerDroplets;
-import io.nonet.digitalocean.fake.FakeBehavior;
-import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,22 +8,16 @@ import org.junit.jupiter.api.io.TempDir;
 class DropletSmokeIT {
     @Test
     void threeDropletsAreLaunchedBrokenAndRemoved(@TempDir Path folder) throws Exception {
-        Clock clock = Clock.systemUTC();
-        try (ContainerDroplets hardware = ContainerDroplets.start(
-                        "smoke-" + ProcessHandle.current().pid(), clock);
-                FakeDigitalOcean fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0)) {
-            fake.addForeignResources();
-            Set<String> before = fake.everything();
-            DropletLife life =
-                    new DropletLife(new TestingCommands(folder, fake.uri(), FakeDigitalOcean.TOKEN), "droplets-smoke");
+        try (TestingCloud cloud = new TestingCloud("smoke", folder)) {
+            DropletLife life = new DropletLife(cloud.nonet, "droplets-smoke");
 
-            life.launches("--layout three --region sgp1 --binaries upload --operator " + hardware.operatorAddress());
+            life.launches("--layout three --region sgp1");
             life.isReady();
             life.isNamedByALocalLaunch();
             life.losesPower("node-2");
             life.isRemoved();
 
-            assertThat(fake.everything()).isEqualTo(before);
+            cloud.assertNothingLeft();
         }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -21,8 +22,12 @@ import org.awaitility.Awaitility;
  * @param folder the working directory
  * @param api the address of DigitalOcean's API, or of a fake
  */
-record TestingCommands(Path folder, URI api, String token) {
+record TestingCommands(Path folder, URI api, String token, Map<String, String> variables) {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+
+    TestingCommands(Path folder, URI api, String token) {
+        this(folder, api, token, Map.of());
+    }
 
     /** The result of a command: its exit code, command line and output. */
     record Ended(int exit, String line, String output) {
@@ -52,14 +57,23 @@ record TestingCommands(Path folder, URI api, String token) {
         }
     }
 
+    /** Runs another program of the class path until it ends. */
+    Ended run(Duration limit, Class<?> program, String line) {
+        return run(limit, line, command(program, line));
+    }
+
     private static List<String> command(String line) {
+        return command(Main.class, line);
+    }
+
+    private static List<String> command(Class<?> program, String line) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Main.class.getName()));
+                program.getName()));
         WORD.matcher(line)
                 .results()
                 .forEach(word -> command.add(word.group(1) == null ? word.group(2) : word.group(1)));
@@ -99,6 +113,7 @@ record TestingCommands(Path folder, URI api, String token) {
         builder.environment().put("DIGITALOCEAN_API_URL", api.toString());
         builder.environment().put("DIGITALOCEAN_TOKEN", token);
         builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        builder.environment().putAll(variables);
         return builder.start();
     }
 }

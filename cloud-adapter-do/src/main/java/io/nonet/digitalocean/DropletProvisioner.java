@@ -204,7 +204,7 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
             } catch (MachineException e) {
                 String remedy = "No droplet has answered. Their firewall allows connections only from "
                         + planned.operator().cidr() + "; if this is not the public address of this computer,"
-                        + " launch again with --operator ADDRESS.";
+                        + " launch again with --operator ADDRESS, or with the variable NONET_OPERATOR.";
                 throw new EnvironmentUnusableException(
                         "Cannot set up the droplet of " + e.getMessage(),
                         anyAnswered.get() ? "Launch again." : remedy,

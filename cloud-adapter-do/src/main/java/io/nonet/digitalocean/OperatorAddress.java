@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The only address that may connect to the droplets.
@@ -55,6 +56,17 @@ public record OperatorAddress(String cidr) {
         return accordingTo(ADDRESS_SERVICE);
     }
 
+    /** The address in the variable {@code NONET_OPERATOR}, or else {@linkplain #ofThisComputer this computer's}. */
+    public static OperatorAddress from(Map<String, String> environment) {
+        String given = environment.getOrDefault("NONET_OPERATOR", "").strip();
+        try {
+            return given.isEmpty() ? ofThisComputer() : parse(given);
+        } catch (IllegalArgumentException e) {
+            throw new EnvironmentUnusableException(
+                    "NONET_OPERATOR: " + e.getMessage() + ".", "Correct it, or unset it.", e);
+        }
+    }
+
     static OperatorAddress accordingTo(URI service) {
         try (InputStream answer = Download.open(service, ADDRESS_LIMIT)) {
             return parse(new String(answer.readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII).strip());
@@ -68,7 +80,7 @@ public record OperatorAddress(String cidr) {
     private static EnvironmentUnusableException unknown(String why, Exception cause) {
         return new EnvironmentUnusableException(
                 "Cannot determine this computer's public IP address: " + why + ".",
-                "Set it with --operator ADDRESS.",
+                "Set it with --operator ADDRESS, or in the variable NONET_OPERATOR.",
                 cause);
     }
 

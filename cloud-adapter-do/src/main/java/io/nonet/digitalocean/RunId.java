@@ -2,11 +2,14 @@ package io.nonet.digitalocean;
 
 import io.nonet.digitalocean.api.ApiValue.Droplet;
 import io.nonet.topology.Role;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +41,12 @@ public record RunId(String cluster, Instant started, String tail) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
             .withZone(ZoneOffset.UTC)
             .withResolverStyle(ResolverStyle.STRICT);
+
+    /** The ID of a launch that begins now. */
+    public static RunId begin(String cluster, Clock clock) {
+        String tail = String.format("%04x", new SecureRandom().nextInt(0x10000));
+        return new RunId(cluster, clock.instant().truncatedTo(ChronoUnit.SECONDS), tail);
+    }
 
     /** Parses the text of {@link #toString}; empty for anything else, so that no resource of others is taken for ours. */
     public static Optional<RunId> parse(String text) {

@@ -14,6 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.nonet.architecture.HouseRules;
 import io.nonet.digitalocean.api.DigitalOceanApi;
 import io.nonet.digitalocean.fake.TestingTime;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.setup.MachineSetUp;
 import io.nonet.digitalocean.ssh.SshMachine;
 
@@ -39,7 +40,9 @@ class ArchitectureTest {
             .resideInAnyPackage("org.apache.sshd..");
 
     @ArchTest
-    static final ArchRule nothingUsesContainers = noClasses()
+    static final ArchRule onlyUploadsUseTheContainerEngine = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Binaries.class, BuildSettings.class)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "io.nonet.docker..");
@@ -58,6 +61,7 @@ class ArchitectureTest {
                 .containsExactlyInAnyOrder(
                         DigitalOcean.class.getPackageName(),
                         DigitalOceanApi.class.getPackageName(),
+                        Binaries.class.getPackageName(),
                         MachineSetUp.class.getPackageName(),
                         SshMachine.class.getPackageName());
         assertThat(classes.contain(TestingTime.class)).isFalse();

@@ -13,6 +13,8 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.TokenNames;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -424,5 +426,18 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         onClose.run();
+    }
+
+    /** The longest {@linkplain Machine#roundTrip round trip} to a machine. */
+    public Duration roundTrip() {
+        return machines().stream()
+                .map(Machine::roundTrip)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** The sum of all machines' {@linkplain Machine#timeStalled stalls}. While it grows, a late answer says nothing about the cluster. */
+    public Duration timeStalled() {
+        return machines().stream().map(Machine::timeStalled).reduce(Duration.ZERO, Duration::plus);
     }
 }

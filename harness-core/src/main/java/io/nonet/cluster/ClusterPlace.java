@@ -2,8 +2,10 @@ package io.nonet.cluster;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.ServiceLoader;
 
 /**
@@ -18,6 +20,26 @@ public interface ClusterPlace {
      * @throws EnvironmentUnusableException if the cluster exists but cannot be used any more
      */
     Optional<Provisioner> holding(String cluster, Path workingDirectory, Map<String, String> environment, Clock clock);
+
+    /**
+     * A provisioner that launches any number of clusters for tests; empty if this is not that provider.
+     *
+     * @param provider the value of the system property {@code nonet.on}
+     * @throws EnvironmentUnusableException if a setting is missing or invalid
+     */
+    default Optional<Provisioner> forTests(
+            String provider,
+            Path workingDirectory,
+            Properties properties,
+            Map<String, String> environment,
+            Clock clock) {
+        return Optional.empty();
+    }
+
+    /** A sentence for each cluster of this folder that a killed process has left, and that costs money. Connects to nothing. */
+    default List<String> leftovers(Path workingDirectory) {
+        return List.of();
+    }
 
     /** Asks all providers for the provisioner of an existing cluster. */
     static Optional<Provisioner> find(

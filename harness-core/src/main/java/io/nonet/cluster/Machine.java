@@ -126,6 +126,19 @@ public interface Machine {
         return HostSpeed.USUAL;
     }
 
+    /** How long a message takes from this computer to the machine and back; zero if it runs here, or was not reached yet. */
+    default Duration roundTrip() {
+        return Duration.ZERO;
+    }
+
+    /**
+     * For how long this process could not reach the machine so far, although it had not switched it off. Calls were delayed by that time.
+     * Always zero for a machine on this computer.
+     */
+    default Duration timeStalled() {
+        return Duration.ZERO;
+    }
+
     default ServiceControl services() {
         return new RunitServices(this);
     }

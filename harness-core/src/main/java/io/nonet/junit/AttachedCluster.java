@@ -36,6 +36,10 @@ final class AttachedCluster extends ReusedCluster {
     private final Clock clock;
     /** Whether it is the user's own, and was saved. One that a command has launched for this run is removed instead. */
     private volatile boolean needsLastReset;
+
+    private volatile boolean isTemporary;
+    private volatile Optional<TestRun> latest = Optional.empty();
+
     /** The thread of the test that uses the cluster. */
     private volatile @Nullable Thread userThread;
     /** Whether the last test asked to keep its state. */
@@ -56,10 +60,12 @@ final class AttachedCluster extends ReusedCluster {
         userThread = Thread.currentThread();
         ProvisionedCluster found = launcher.get().find(name);
         Cluster cluster = launcher.get().attach(found, run.timeline());
-        boolean isTemporary = found.lease()
+        // Its logs may still have the secrets of earlier tests.
+        latest.ifPresent(earlier -> run.timeline().keepSecretsOf(earlier.timeline()));
+        latest = Optional.of(run);
+        isTemporary = found.lease()
                 .filter(lease -> !lease.detached() && lease.owner().equals(Owner.current()))
                 .isPresent();
-        run.beforeEnd(() -> recordCost(run.timeline()));
         request.requireFit("this test", cluster.topology());
         if (lock == null) {
             lock = SoleUse.begin(cluster.directory());
@@ -84,11 +90,6 @@ final class AttachedCluster extends ReusedCluster {
                     e.getMessage() + "\n" + faults.get(), "Heal them, and run the tests again.", e);
         }
         return cluster;
-    }
-
-    private void recordCost(Timeline timeline) {
-        launcher.get().provisioner().cost(name, clock.instant()).ifPresent(dollars -> new Story(timeline)
-                .measure("cost of the cluster so far", dollars.doubleValue(), "USD"));
     }
 
     /** Such a thread would wait for itself. */
@@ -116,6 +117,7 @@ final class AttachedCluster extends ReusedCluster {
     }
 
     void close() {
+        latest.filter(run -> isTemporary).ifPresent(TestRun::saveLastEvidence);
         resetUnlessKept();
         SoleUse held = lock;
         if (held != null) {
@@ -125,6 +127,13 @@ final class AttachedCluster extends ReusedCluster {
 
     /** Interrupts the current test and resets the cluster, because the process is being stopped. */
     void stop() {
+        if (isTemporary) {
+            latest.ifPresent(run -> {
+                run.recordInterrupt();
+                run.saveLastEvidence();
+                TestLog.showPage(run.folder());
+            });
+        }
         if (!needsLastReset) {
             return;
         }

@@ -14,6 +14,7 @@ import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -106,7 +107,7 @@ final class ClusterPool implements AutoCloseable {
      * @throws StateNotRestoredException if the running cluster cannot be reset
      */
     void lend(ClusterRequest request, TestRun run) {
-        endAtShutdown(run);
+        follow(run);
         if (attached.isPresent()) {
             attached.get().requireNoUseByThisThread();
             lendExclusively(attached.get(), request, run);
@@ -121,10 +122,16 @@ final class ClusterPool implements AutoCloseable {
         }
     }
 
-    /** Ends a run as interrupted if this process is stopped before it has finished. */
-    void endAtShutdown(TestRun run) {
+    private Optional<BigDecimal> cost(String cluster) {
+        return launcher().provisioner().cost(cluster, clock.instant());
+    }
+
+    /** Ends a run as interrupted if this process is stopped before it has finished, and else records what its cluster has cost. */
+    void follow(TestRun run) {
         runs.removeIf(TestRun::isFinished);
         runs.add(run);
+        run.beforeEnd(cluster -> cost(cluster.name()).ifPresent(dollars -> new Story(run.timeline())
+                .measure("cost of the cluster so far", dollars.doubleValue(), "USD")));
     }
 
     /** Whether it would reset a cluster for this request, and launch none. Only for the thread that borrows next. */
@@ -216,7 +223,7 @@ final class ClusterPool implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             if (run.keep()) {
                 keepRunning(cluster);
-            } else if (!stopping) {
+            } else if (!stopping && cost(cluster).isEmpty()) {
                 toRemove.remove(cluster);
             }
             throw e;
@@ -241,14 +248,15 @@ final class ClusterPool implements AutoCloseable {
     private void keepOrRemove(String cluster, boolean keep) {
         if (keep) {
             keepRunning(cluster);
-        } else {
-            remove(cluster);
         }
+        remove(cluster);
     }
 
-    /** Leaves a cluster running for inspection, even when this process is stopped. */
+    /** Leaves a cluster running for inspection, even when this process is stopped. Droplets would outlast the build's budget. */
     private void keepRunning(String cluster) {
-        if (toRemove.remove(cluster)) {
+        if (cost(cluster).isPresent()) {
+            LOG.warn("Cluster {} costs money, so only its logs are kept; nonet up launches one that stays", cluster);
+        } else if (toRemove.remove(cluster)) {
             LOG.warn("Cluster {} keeps running, as requested; nonet down --name {} removes it", cluster, cluster);
         }
     }
@@ -288,6 +296,9 @@ final class ClusterPool implements AutoCloseable {
     /** Interrupts all launches, removes all clusters and ends all runs, because the process is being stopped. */
     private void stop() {
         stopping = true;
+        if (!launching.isEmpty()) {
+            launcher().provisioner().giveUp();
+        }
         launching.forEach(Thread::interrupt);
         removeAll();
         try {

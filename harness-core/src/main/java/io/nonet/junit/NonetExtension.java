@@ -10,6 +10,8 @@ import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
@@ -66,10 +69,12 @@ import org.junit.jupiter.api.extension.TestWatcher;
  *   <li>{@code nonet.keep}: {@code always}, {@code on-failure} or {@code never}; see {@link Keep}
  *   <li>{@code nonet.repeat}: the command that is recorded for repeating a test; {@code nonet.repeat.NAME} for the scenario of this name
  *   <li>{@code nonet.seed}: the seed for everything random
- *   <li>{@code nonet.cluster}: the name of a running cluster, launched from the parent folder of {@code nonet.runs}, that all tests use
+ *   <li>{@code nonet.cluster}: the name of a running cluster that all tests use
  *       instead of launching one. It is reset before each test and at the end, so <b>all jobs and keys in it are deleted</b>
  *   <li>{@code nonet.consul}, {@code nonet.nomad}: the versions for tests that do not ask for certain ones; {@code nonet.consul.NAME}
  *       and {@code nonet.nomad.NAME} for the scenario of this name, even if it asks for others
+ *   <li>{@code nonet.on}: {@code digitalocean} launches the clusters on droplets, in {@code nonet.region} and of {@code nonet.size}. It
+ *       needs the artifact {@code nonet-cloud-adapter-do}, and in {@code nonet.budget} the US dollars that the whole build may spend
  *   <li>{@code nonet.ryuk}: {@code false} turns Testcontainers' Ryuk off
  * </ul>
  */
@@ -117,6 +122,39 @@ public final class NonetExtension
     @Override
     public void afterAll(ExtensionContext context) {
         context.getExecutionException().ifPresent(failure -> sessions.failed(context, failure));
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        watchConnection(test, context);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        watchConnection(test, context);
+    }
+
+    /** A test that fails after a stall gets a warning. A scenario then proves nothing, since it judges the cluster by its times. */
+    private void watchConnection(Invocation<Void> test, ExtensionContext context) throws Throwable {
+        Cluster cluster = sessions.of(context).run.cluster();
+        Duration stalled = cluster.timeStalled();
+        try {
+            test.proceed();
+        } catch (RuntimeException | AssertionError failure) {
+            if (cluster.timeStalled().compareTo(stalled) > 0 && TestRun.isDefinite(failure)) {
+                if (context.getRequiredTestClass().isAnnotationPresent(Scenario.class)) {
+                    throw new VacuousScenarioError("this computer stays connected to the cluster", failure);
+                }
+                new Story(cluster.timeline())
+                        .warn(
+                                "This computer's connection to the cluster was interrupted during the test, which may explain its failure.");
+            }
+            throw failure;
+        }
     }
 
     /** The dynamic tests of a factory share its run. JUnit does not tell the factory of their failures. */

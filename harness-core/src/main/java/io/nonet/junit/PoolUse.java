@@ -1,13 +1,10 @@
 package io.nonet.junit;
 
-import io.nonet.cluster.ClusterPlace;
-import io.nonet.cluster.Provisioner;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The use of a pool by the extension or by a {@link NonetCluster}. Those of one running cluster have the same pool, which holds its lock.
@@ -19,16 +16,14 @@ record PoolUse(ClusterPool pool, Optional<String> running) implements AutoClosea
 
     static PoolUse open(RunSettings settings, Optional<String> running) {
         Clock clock = Clock.systemUTC();
-        Path folder = settings.workingDirectory();
-        // A running cluster may be on another provider than the container engine.
-        Supplier<Provisioner> connect =
-                () -> running.flatMap(name -> ClusterPlace.find(name, folder, System.getenv(), clock))
-                        .orElseGet(settings::docker);
+        TestProvider provider =
+                TestProvider.choose(settings, running, Path.of("").toAbsolutePath(), System.getenv(), clock);
         synchronized (OPEN) {
             PoolUse use = OPEN.stream()
                     .filter(other -> running.isPresent() && other.running.equals(running))
                     .findFirst()
-                    .orElseGet(() -> new PoolUse(new ClusterPool(connect, folder, clock, running), running));
+                    .orElseGet(() -> new PoolUse(
+                            new ClusterPool(provider.connect(), provider.folder(), clock, running), running));
             OPEN.add(use);
             return use;
         }

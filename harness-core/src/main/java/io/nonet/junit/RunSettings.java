@@ -12,6 +12,7 @@ import io.nonet.topology.Versions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -54,7 +55,23 @@ record RunSettings(
         properties.stringPropertyNames().stream()
                 .filter(name -> name.matches("nonet\\.(consul|nomad)(\\..*)?"))
                 .forEach(settings::versions);
+        if (settings.cloud().isPresent() && settings.cluster().isPresent()) {
+            throw new IllegalArgumentException(
+                    "The system properties nonet.on and nonet.cluster: expected one of them. The first launches clusters, and the second uses one that runs");
+        }
         return settings;
+    }
+
+    /** The provider in {@code nonet.on}; empty for Docker. */
+    Optional<String> cloud() {
+        String provider = properties.getProperty("nonet.on", "");
+        return switch (provider.toLowerCase(Locale.ROOT)) {
+            case "", "docker" -> Optional.empty();
+            case "digitalocean" -> Optional.of("digitalocean");
+            default ->
+                throw new IllegalArgumentException(
+                        "The system property nonet.on: expected docker or digitalocean, found " + provider);
+        };
     }
 
     /** The folder for {@code .nonet/<cluster>/}, with the operators' certificates of running clusters. */
@@ -94,14 +111,13 @@ record RunSettings(
     String repeatCommand(Class<?> test, String method, long seed) {
         String name = test.getName() + (method.isEmpty() ? "" : "#" + method);
         String scenario = scenarioName(test);
-        String versions = Arrays.stream(Agent.values())
-                .flatMap(agent ->
-                        Stream.of(property(agent), property(agent) + "." + scenario, "nonet.upgrade." + agent.label()))
-                .filter(properties::containsKey)
-                .map(property -> " -D" + property + "=" + properties.getProperty(property))
-                .collect(Collectors.joining());
-        String defaultCommand =
-                "mvn -B test -Dtest={test} -Dnonet.seed={seed}" + versions + (ryuk ? "" : " -Dnonet.ryuk=false");
+        String versions = options(Arrays.stream(Agent.values())
+                .flatMap(agent -> Stream.of(
+                        property(agent), property(agent) + "." + scenario, "nonet.upgrade." + agent.label())));
+        String place =
+                cloud().isEmpty() ? "" : options(Stream.of("nonet.on", "nonet.region", "nonet.size", "nonet.budget"));
+        String defaultCommand = "mvn -B test -Dtest={test} -Dnonet.seed={seed}" + versions + place
+                + (ryuk ? "" : " -Dnonet.ryuk=false");
         return properties
                 .getProperty("nonet.repeat." + scenario, properties.getProperty("nonet.repeat", defaultCommand))
                 .replace("{scenario}", scenario)
@@ -109,6 +125,12 @@ record RunSettings(
                 // Quoted, because the name of a nested class contains a dollar sign.
                 .replace("{test}", name.contains("$") ? "'" + name + "'" : name)
                 .replace("{seed}", Long.toString(seed));
+    }
+
+    private String options(Stream<String> names) {
+        return names.filter(properties::containsKey)
+                .map(property -> " -D" + property + "=" + properties.getProperty(property))
+                .collect(Collectors.joining());
     }
 
     private static String scenarioName(Class<?> test) {

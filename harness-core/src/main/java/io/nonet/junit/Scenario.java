@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import io.nonet.cluster.Capability;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -22,6 +23,9 @@ public @interface Scenario {
 
     /** Why it cannot run on a cluster with ACLs, such as {@code its load balancers have no tokens}; empty if it can. */
     String notWithAcl() default "";
+
+    /** What its provider must support. A command checks this before it spends money on a cluster. */
+    Capability[] requires() default {};
 
     /** The versions of Consul that it runs on, such as {@code >= 1.14, < 1.20}; all if empty. */
     String consul() default "";

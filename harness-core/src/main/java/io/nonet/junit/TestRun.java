@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,9 +37,10 @@ final class TestRun implements LaunchFailure {
 
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
-    private volatile Runnable beforeEnd = () -> {};
+    private volatile Consumer<Cluster> beforeEnd = any -> {};
     private volatile boolean isGivenBack;
     private volatile boolean finished;
+    private volatile boolean hasEvidence;
 
     /** @param keepPolicy what to keep after the test */
     TestRun(RunRecord record, Keep keepPolicy) {
@@ -53,7 +55,7 @@ final class TestRun implements LaunchFailure {
     }
 
     /** Lets its cluster record something just before the verdict. */
-    void beforeEnd(Runnable action) {
+    void beforeEnd(Consumer<Cluster> action) {
         beforeEnd = action;
     }
 
@@ -83,6 +85,7 @@ final class TestRun implements LaunchFailure {
     /** Saves the logs and the state of all nodes, and keeps them even if the test passes. Does nothing with {@link Keep#NEVER}. */
     void attachEvidence(Cluster source) {
         if (keepPolicy != Keep.NEVER) {
+            hasEvidence = true;
             folder().keep();
             Evidence.collect(source, folder());
         }
@@ -144,6 +147,13 @@ final class TestRun implements LaunchFailure {
         }
     }
 
+    /** For the last run on a cluster that has cost money, however it has ended. The logs go back to the cluster's launch. */
+    void saveLastEvidence() {
+        if (cluster != null && !hasEvidence) {
+            attachEvidence(cluster());
+        }
+    }
+
     boolean isFinished() {
         return finished;
     }
@@ -161,7 +171,7 @@ final class TestRun implements LaunchFailure {
         }
         RunFinished result = result(failure);
         boolean needsExplaining = result.verdict() != Verdict.PASSED && !TestFailure.isAbort(failure);
-        beforeEnd.run();
+        Optional.ofNullable(cluster).ifPresent(beforeEnd);
         // First, because saving logs and state takes seconds.
         record.finish(result.verdict(), result.reason());
         if (needsExplaining) {

@@ -161,7 +161,7 @@ final class TestSessions {
         if (setUp == null) {
             clusters.lend(request, session.run);
         } else {
-            clusters.endAtShutdown(session.run);
+            clusters.follow(session.run);
             setUp.session().lend(session.run);
         }
         // Also for a method: it has invocations within it if the source of its arguments has taken the cluster.

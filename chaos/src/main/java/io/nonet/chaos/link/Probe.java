@@ -126,10 +126,12 @@ record Probe(Link link, Method method, int size) {
     }
 
     private Result fromHost(Cluster cluster, Duration limit) {
-        int millis = (int) limit.toMillis();
         Machine machine = cluster.machine(link.to());
         // Also updates its published ports, which change if another process restarts the machine.
         machine.isUp();
+        // The way to a distant machine is no part of the link.
+        Duration way = machine.roundTrip();
+        int millis = (int) limit.plus(way).toMillis();
         URI address =
                 switch (link.port()) {
                     case CONSUL_HTTPS -> machine.consul();
@@ -156,7 +158,8 @@ record Probe(Link link, Method method, int size) {
         } catch (IOException reset) {
             kind = Kind.CLOSED;
         }
-        return new Result(kind, (cluster.timeline().nanos() - sent) / 1e6, 0);
+        return new Result(
+                kind, Math.max(0, cluster.timeline().since(sent).minus(way).toNanos()) / 1e6, 0);
     }
 
     /**

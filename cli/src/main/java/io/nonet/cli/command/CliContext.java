@@ -6,6 +6,7 @@ import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.internal.CacheFolder;
 import io.nonet.digitalocean.DropletPlace;
 import io.nonet.digitalocean.DropletProvisioner;
 import io.nonet.digitalocean.RunId;
@@ -90,7 +91,7 @@ public record CliContext(
 
     public void warnOfAbandonedDroplets() {
         droplets.abandoned()
-                .forEach(run -> terminal.say("nonet: warning: a command that was killed has left run " + run
+                .forEach(run -> terminal.say("nonet: warning: a command or a test that was killed has left run " + run
                         + " on DigitalOcean, which costs money. Remove it: ./nonet sweep --on digitalocean"));
     }
 
@@ -158,17 +159,7 @@ public record CliContext(
         return new ClusterLauncher(provisioner, clock, true, workingDirectory, lifetime, limit);
     }
 
-    /** The folder that {@code NONET_CACHE} names, else Nonet's folder by the XDG Base Directory Specification. */
     public Path cacheDirectory() {
-        String chosen = environment.getOrDefault("NONET_CACHE", "");
-        if (!chosen.isEmpty()) {
-            return Path.of(chosen).toAbsolutePath();
-        }
-        Path cache = Path.of(environment.getOrDefault("XDG_CACHE_HOME", ""));
-        if (!cache.isAbsolute()) {
-            String home = environment.getOrDefault("HOME", "");
-            cache = Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".cache");
-        }
-        return cache.toAbsolutePath().resolve("nonet");
+        return CacheFolder.of(environment);
     }
 }

@@ -1,11 +1,12 @@
 package io.nonet.cli.launch;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nonet.cli.command.CliCommand.CommandOptions;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
-import io.nonet.cli.use.AgentBinaries.ImagePrograms;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.DigitalOcean;
@@ -14,23 +15,17 @@ import io.nonet.digitalocean.LaunchPlan;
 import io.nonet.digitalocean.OperatorAddress;
 import io.nonet.digitalocean.Quote;
 import io.nonet.digitalocean.RunId;
-import io.nonet.digitalocean.setup.DownloadedPrograms;
+import io.nonet.digitalocean.internal.Binaries;
+import io.nonet.digitalocean.internal.Sizes;
 import io.nonet.digitalocean.setup.MachineSetUp;
-import io.nonet.digitalocean.setup.UploadedPrograms;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -73,9 +68,12 @@ final class CloudLaunch extends CommandOptions {
     @Option(
             names = "--operator",
             paramLabel = "ADDRESS",
-            description = "On DigitalOcean: the only IP address that may connect to the droplets. Default: this"
-                    + " computer's, according to checkip.amazonaws.com.")
+            description =
+                    "On DigitalOcean: the only IP address that may connect to the droplets. Default: NONET_OPERATOR, or else this"
+                            + " computer's, according to checkip.amazonaws.com.")
     private @Nullable String operator;
+
+    private @Nullable MachineSetUp setUp;
 
     /** The address in {@code --operator}. */
     private Optional<OperatorAddress> operator() {
@@ -89,10 +87,9 @@ final class CloudLaunch extends CommandOptions {
     /**
      * Returns the price. Creates nothing.
      *
-     * @param upload whether droplets get their programs from this computer's machine image, rather than from the release sites
      * @throws EnvironmentUnusableException if the launch is not possible
      */
-    Quote quote(CliContext context, Topology topology, Duration lifetime, boolean upload) {
+    Quote quote(CliContext context, Topology topology, Duration lifetime, Binaries binaries) {
         if (lifetime.compareTo(SHORTEST_LIFETIME) < 0) {
             throw wrong("--ttl: expected at least 10m on DigitalOcean, where a launch can take that long");
         }
@@ -105,15 +102,13 @@ final class CloudLaunch extends CommandOptions {
             throw wrong("--max-cost: expected dollars an hour above 0, such as 0.15, found " + mostCost);
         }
         context.warnOfAbandonedDroplets();
-        Instant started = context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        String tail = String.format("%04x", new SecureRandom().nextInt(0x10000));
-        RunId run = new RunId(topology.name(), started, tail);
-        LaunchPlan plan =
-                new LaunchPlan(run, started.plus(lifetime), topology, region, sizes(), Optional.ofNullable(mostCost));
-        if (upload) {
-            requireAmd64(context.engine().get().imageArchitecture(topology.versions()));
-        }
-        return context.droplets().account().check(plan);
+        Map<Role, String> byRole = sizes();
+        DigitalOcean account = context.droplets().account();
+        setUp = binaries.setUp(topology, context.environment(), context.engine(), context.terminal()::say);
+        RunId run = RunId.begin(topology.name(), context.clock());
+        LaunchPlan plan = new LaunchPlan(
+                run, run.started().plus(lifetime), topology, region, byRole, Optional.ofNullable(mostCost));
+        return account.check(plan);
     }
 
     /** The options that repeat the launch. Whoever repeats it accepts the price anew. */
@@ -125,34 +120,10 @@ final class CloudLaunch extends CommandOptions {
     }
 
     private Map<Role, String> sizes() {
-        Map<Role, String> byRole = new EnumMap<>(Role.class);
-        for (String given : sizes) {
-            int equals = given.indexOf('=');
-            String size = given.substring(equals + 1);
-            if (size.isBlank()) {
-                throw wrong("--size: expected a size, such as s-2vcpu-4gb, found '" + given + "'");
-            }
-            Role[] all = Role.values();
-            List<Role> roles = Arrays.stream(all)
-                    .filter(role -> equals < 0 || given.startsWith(role.label() + "="))
-                    .toList();
-            if (roles.isEmpty()) {
-                throw wrong("--size: expected one of the roles "
-                        + Arrays.stream(all).map(Role::label).collect(Collectors.joining(", "))
-                        + ", found '" + given.substring(0, equals) + "'");
-            }
-            roles.forEach(role -> byRole.put(role, size));
-        }
-        return byRole;
-    }
-
-    /** Checks the architecture of this computer's machine image. Droplets are always amd64. */
-    static void requireAmd64(String architecture) {
-        if (!architecture.equals("amd64")) {
-            throw new EnvironmentUnusableException(
-                    "--binaries upload: droplets are amd64, but the machine image on this computer is for "
-                            + architecture + ".",
-                    "Leave out --binaries, so that the droplets download the programs, or launch from an amd64 computer.");
+        try {
+            return Sizes.byRole(sizes);
+        } catch (IllegalArgumentException e) {
+            throw wrong("--size: " + e.getMessage());
         }
     }
 
@@ -185,7 +156,7 @@ final class CloudLaunch extends CommandOptions {
      *
      * @throws EnvironmentUnusableException if the user does not accept, or accepts too late
      */
-    Launch accept(CliContext context, Quote quote, boolean upload, Duration limit, Keep keep, String command) {
+    Launch accept(CliContext context, Quote quote, Duration limit, Keep keep, String command) {
         DigitalOcean account = context.droplets().account();
         context.terminal().say(price(quote));
         Quote accepted = yes ? quote : confirm(context, quote);
@@ -196,9 +167,13 @@ final class CloudLaunch extends CommandOptions {
                     "The price was accepted too late: the cluster would expire before it is ready.",
                     "Launch again, with --yes or a longer --ttl.");
         }
-        OperatorAddress operator = operator().orElseGet(OperatorAddress::ofThisComputer);
+        OperatorAddress operator = operator().orElseGet(() -> OperatorAddress.from(context.environment()));
         DropletProvisioner droplets = DropletProvisioner.launching(
-                account, context.workingDirectory(), accepted, operator, setUp(context, upload));
+                account,
+                context.workingDirectory(),
+                accepted,
+                operator,
+                requireNonNull(setUp, "a launch without a quote"));
         Map<String, String> images = Map.of("digitalocean", accepted.image());
         return new Launch(context, droplets, images, quote.plan().topology(), left, limit, keep, command);
     }
@@ -228,15 +203,5 @@ final class CloudLaunch extends CommandOptions {
                     "Run the command again to accept the new price.");
         }
         return now;
-    }
-
-    /** How droplets get their programs: from the release sites, or from this computer's machine image. */
-    private static MachineSetUp setUp(CliContext context, boolean upload) {
-        if (!upload) {
-            return new MachineSetUp(DownloadedPrograms.from(context.environment()));
-        }
-        return new MachineSetUp(new UploadedPrograms(
-                new ImagePrograms(context.engine().get()),
-                context.cacheDirectory().resolve("droplets")));
     }
 }

@@ -6,6 +6,7 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.Quote;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public final class CloudRun extends CommandOptions {
                     "On DigitalOcean: how long the cluster is valid, after which any nonet sweep removes it. Default: 4h.")
     private Duration lifetime = CloudLaunch.DEFAULT_LIFETIME;
 
-    private boolean uploads;
+    private Optional<String> binaries = Optional.empty();
 
     public boolean isChosen() {
         return provider.isCloud();
@@ -52,9 +53,7 @@ public final class CloudRun extends CommandOptions {
         if (!isChosen()) {
             return;
         }
-        uploads = binaries.filter(provider::isWord)
-                .filter("upload"::equalsIgnoreCase)
-                .isPresent();
+        this.binaries = binaries.filter(provider::isWord);
         if (lifetime.compareTo(LONGEST_LIFETIME) > 0) {
             throw wrong("--ttl: expected at most " + HumanText.duration(LONGEST_LIFETIME));
         }
@@ -68,7 +67,7 @@ public final class CloudRun extends CommandOptions {
 
     /** The options that repeat the run. */
     public List<String> words() {
-        return Stream.concat(launch.words().stream(), uploads ? Stream.of("--binaries", "upload") : Stream.empty())
+        return Stream.concat(launch.words().stream(), binaries.stream().flatMap(word -> Stream.of("--binaries", word)))
                 .toList();
     }
 
@@ -87,7 +86,7 @@ public final class CloudRun extends CommandOptions {
         Quote quote = quote(context, topology);
         String name = quote.plan().topology().name();
         AtomicReference<BigDecimal> cost = new AtomicReference<>(quote.minimum());
-        int exit = launch.accept(context, quote, uploads, ClusterLauncher.DEFAULT_LIMIT, Keep.NEVER, command)
+        int exit = launch.accept(context, quote, ClusterLauncher.DEFAULT_LIMIT, Keep.NEVER, command)
                 .runFor(() -> {
                     try {
                         return work.applyAsInt(name);
@@ -103,12 +102,9 @@ public final class CloudRun extends CommandOptions {
     }
 
     private Quote quote(CliContext context, Topology topology) {
-        if (uploads) {
-            context.host().buildImages(topology);
-        }
         // Several runs may share an account.
         Topology named =
                 topology.withName("test-" + UUID.randomUUID().toString().substring(0, 8));
-        return launch.quote(context, named, lifetime, uploads);
+        return launch.quote(context, named, lifetime, Binaries.choose(binaries, context.environment()));
     }
 }

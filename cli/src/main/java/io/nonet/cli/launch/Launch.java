@@ -181,6 +181,8 @@ public record Launch(
 
         /** Whether the cluster's name is reserved for this launch, so that the cluster may be removed. */
         private volatile boolean reserved;
+
+        private volatile boolean isComplete;
         /** What to print after an interrupt if the name is not reserved; a failed reservation may have left something. */
         private volatile String leftovers = "nothing was created";
 
@@ -200,7 +202,10 @@ public record Launch(
             Timer message =
                     terminal.sayEvery(MESSAGE_INTERVAL, "nonet: still removing cluster " + topology.name() + " ...");
             try {
-                provisioner.giveUp();
+                // A task may still save the logs of a cluster that is complete.
+                if (!isComplete) {
+                    provisioner.giveUp();
+                }
                 signal.awaitStep();
                 terminal.say("nonet: " + (reserved ? removeCluster() : leftovers));
             } finally {
@@ -277,6 +282,7 @@ public record Launch(
         public void complete(String name) {
             handler.step(() -> {
                 provisioner.complete(name);
+                isComplete = true;
                 return name;
             });
         }

@@ -9,6 +9,7 @@ import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.Quote;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.EnvoyImages;
 import io.nonet.topology.Agent;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,8 +123,7 @@ public final class UpCommand extends CliCommand {
         require("--ttl", lifetime, LONGEST_LIFETIME);
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
-        boolean upload =
-                options.choice().binaries().filter("upload"::equalsIgnoreCase).isPresent();
+        Optional<String> binaries = options.choice().binaries();
         provider.requireCloudFor("--dry-run");
         if (options.choice().binaries().filter(provider::isWord).isPresent()) {
             options.choice().ignoreBinaries();
@@ -130,7 +131,7 @@ public final class UpCommand extends CliCommand {
         Topology topology = topology();
         warn(Release.warnings(topology));
         if (provider.isCloud()) {
-            launchOnDigitalOcean(topology, upload);
+            launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));
         } else {
             launchOnDocker(topology);
         }
@@ -180,15 +181,14 @@ public final class UpCommand extends CliCommand {
                 .run(this::report);
     }
 
-    private void launchOnDigitalOcean(Topology topology, boolean upload) {
+    private void launchOnDigitalOcean(Topology topology, Binaries binaries) {
         Duration chosen = isGiven("--ttl") ? lifetime : CloudLaunch.DEFAULT_LIFETIME;
-        Quote quote = cloud.quote(context, topology, chosen, upload);
+        Quote quote = cloud.quote(context, topology, chosen, binaries);
         if (dryRun) {
             terminal.print(CloudLaunch.describe(quote, json));
         } else {
             context.droplets().requireFreeName(topology.name());
-            cloud.accept(context, quote, upload, limit, keep, repeatCommand(topology))
-                    .run(this::report);
+            cloud.accept(context, quote, limit, keep, repeatCommand(topology)).run(this::report);
         }
     }
 

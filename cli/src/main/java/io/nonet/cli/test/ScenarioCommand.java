@@ -12,6 +12,7 @@ import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
+import io.nonet.cluster.Capability;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
 import io.nonet.jobs.internal.settings.InputKeys;
@@ -333,7 +334,16 @@ public final class ScenarioCommand extends CliCommand {
             });
         }
 
-        private static void requireFitOnDroplets(ScenarioDescription scenario, Topology shared) {
+        private void requireFitOnDroplets(ScenarioDescription scenario, Topology shared) {
+            for (Capability needed :
+                    scenario.test().getAnnotation(Scenario.class).requires()) {
+                if (context.droplets().place().lacks().contains(needed)) {
+                    throw new EnvironmentUnusableException(
+                            "Scenario " + scenario.name() + " needs " + needed.words()
+                                    + ", which clusters on DigitalOcean do not support.",
+                            "Run it without --on digitalocean.");
+                }
+            }
             if (scenario.fresh()) {
                 throw new EnvironmentUnusableException(
                         "Scenario " + scenario.name() + " needs a new cluster for each of its tests.",

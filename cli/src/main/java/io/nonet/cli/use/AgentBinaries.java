@@ -5,7 +5,6 @@ import io.nonet.cli.command.HumanText;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.UnfinishedFile;
-import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
@@ -244,7 +243,7 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
     }
 
     /** The programs in the machine images of this computer's Docker. */
-    public record ImagePrograms(DockerProvisioner engine) implements ProgramSource, Images {
+    record ImagePrograms(DockerProvisioner engine) implements Images {
         @Override
         public String id(Versions versions) {
             return engine.imageId(versions);
@@ -266,12 +265,6 @@ public record AgentBinaries(Path cache, String platform, Images images, Hashicor
         @Override
         public void copy(Versions versions, String path, Path target) {
             engine.copyFromImage(versions, path, target);
-        }
-
-        @Override
-        public void copyVault(Topology topology, Path target) {
-            engine.prepare(topology, line -> {});
-            engine.copyVault(topology.vaultVersion(), target);
         }
     }
 }

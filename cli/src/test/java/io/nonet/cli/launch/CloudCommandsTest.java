@@ -22,6 +22,7 @@ import io.nonet.digitalocean.RunId;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.TestingTime;
+import io.nonet.digitalocean.internal.Binaries;
 import io.nonet.digitalocean.setup.MachineSetUp;
 import io.nonet.topology.Topology;
 import java.io.IOException;
@@ -197,8 +198,8 @@ class CloudCommandsTest {
 
     @Test
     void uploadsOnlyProgramsForAmd64() {
-        CloudLaunch.requireAmd64("amd64");
-        assertThatThrownBy(() -> CloudLaunch.requireAmd64("arm64"))
+        Binaries.requireAmd64("amd64");
+        assertThatThrownBy(() -> Binaries.requireAmd64("arm64"))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContaining("droplets are amd64, but the machine image on this computer is for arm64");
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
@@ -47,6 +48,7 @@ public final class SshAccess implements AutoCloseable {
 
     private final SshClient client;
     private final HostKeys hostKeys;
+    private final List<Runnable> closers = new CopyOnWriteArrayList<>();
 
     /**
      * Connects to nothing yet.
@@ -91,7 +93,8 @@ public final class SshAccess implements AutoCloseable {
                     .getSession();
             session.auth().verify(limit);
             return session;
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException e) {
+            // The client throws the second once it is closed.
             if (session != null) {
                 session.close(true);
             }
@@ -100,8 +103,20 @@ public final class SshAccess implements AutoCloseable {
         }
     }
 
+    void onClose(Runnable closer) {
+        closers.add(closer);
+    }
+
+    /** Starts a thread that does not keep the process alive. */
+    static void inBackground(String name, Runnable work) {
+        Thread thread = new Thread(work, "nonet ssh: " + name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     @Override
     public void close() {
+        closers.forEach(Runnable::run);
         client.close(true);
     }
 

@@ -1,55 +1,45 @@
 package io.nonet.digitalocean.ssh;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.ExecResult;
+import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.Patience;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import org.apache.sshd.client.channel.ChannelExec;
-import org.apache.sshd.client.channel.ClientChannelEvent;
-import org.apache.sshd.client.session.ClientSession;
-import org.apache.sshd.common.channel.exception.SshChannelOpenException;
-import org.apache.sshd.common.util.io.input.NoCloseInputStream;
-import org.apache.sshd.common.util.net.SshdSocketAddress;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SSH session with one machine, for commands and tunnels. It connects when needed, and reconnects after the session was lost.
+ * The way to one machine, for commands and tunnels. It connects when needed. A lost SSH session only delays them: see {@link Streams}.
  *
- * <p>Safe for use by several threads, which share the session.
+ * <p>Safe for use by several threads.
  */
 public final class SshLink {
-    /** sshd allows ten commands at a time in one session (MaxSessions), and counts each a little longer than it runs. */
-    private static final int MAX_COMMANDS = 8;
-
-    private static final Set<ClientChannelEvent> ENDED =
-            EnumSet.of(ClientChannelEvent.CLOSED, ClientChannelEvent.EXIT_STATUS, ClientChannelEvent.EXIT_SIGNAL);
-    /** The end of the output is not enough: sshd counts a channel until both sides have closed it. */
-    private static final Set<ClientChannelEvent> CLOSED = EnumSet.of(ClientChannelEvent.CLOSED);
-    /** How long to wait for more output, which may come after the exit code. */
-    private static final Duration OUTPUT_PAUSE = Duration.ofSeconds(1);
+    final Latency latency = new Latency(System::nanoTime);
 
     private final SshAccess access;
     private final SshAddress address;
-    /** The local port of each tunnel, by its target; a new session opens them again. */
-    private final Map<SshdSocketAddress, Integer> tunnels = new HashMap<>();
 
-    private final Semaphore commands = new Semaphore(MAX_COMMANDS, true);
-    private volatile @Nullable ClientSession session;
+    /** By their targets. */
+    private final Map<String, Tunnel> tunnels = new ConcurrentHashMap<>();
+
+    private final AtomicReference<HostSpeed> speed = new AtomicReference<>(HostSpeed.USUAL);
+    private volatile Optional<Streams> streams = Optional.empty();
 
     /** When the machine was last found silent, by {@link System#nanoTime}; null if it has answered since. */
     private volatile @Nullable Long givenUpAt;
@@ -58,79 +48,94 @@ public final class SshLink {
     public SshLink(SshAccess access, SshAddress address) {
         this.access = access;
         this.address = address;
+        access.onClose(() -> {
+            drop();
+            tunnels.values().forEach(Tunnel::close);
+        });
     }
 
     /**
-     * Returns the session, or opens a new one if this side knows that it was lost.
+     * Connects, unless it is connected.
      *
      * @throws IOException if that fails, or takes longer than the limit
      */
-    synchronized ClientSession session(Duration limit) throws IOException {
-        ClientSession current = session;
-        if (current != null && current.isOpen()) {
-            return current;
+    synchronized Streams connect(Duration limit) throws IOException {
+        Optional<Streams> current = streams.filter(Streams::areOpen);
+        if (current.isPresent()) {
+            return current.get();
         }
-        ClientSession opened = access.connect(address, limit);
-        session = opened;
+        Streams opened;
+        try {
+            opened = new Streams(access, address, latency, limit);
+        } catch (IOException e) {
+            if (!wasCutOff(e)) {
+                throw e;
+            }
+            opened = new Streams(access, address, latency, limit);
+        }
+        streams = Optional.of(opened);
         givenUpAt = null;
-        for (SshdSocketAddress target : Map.copyOf(tunnels).keySet()) {
-            openTunnel(opened, target);
-        }
+        // The first measurement, which the time limits follow.
+        run(opened, limit, List.of("true"), InputStream.nullInputStream());
         return opened;
     }
 
-    /**
-     * Opens a tunnel to an address that the machine can reach, and returns its port on this host's loopback address. The port stays the
-     * same after a reconnect, unless another program has taken it.
-     *
-     * @throws IOException if there is no session within the limit, or no free port
-     */
-    synchronized int forward(String host, int port, Duration limit) throws IOException {
-        ClientSession current = session(limit);
-        SshdSocketAddress target = new SshdSocketAddress(host, port);
-        Integer known = tunnels.get(target);
-        return known == null ? openTunnel(current, target) : known;
+    /** Whether the machine was reached, and the session ended during its handshake. */
+    private static boolean wasCutOff(IOException failure) {
+        return !Patience.isTimeout(failure)
+                && Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .noneMatch(
+                                cause -> cause instanceof ConnectException || cause instanceof NoRouteToHostException);
+    }
+
+    /** Opens a tunnel to an address that the machine can reach. Returns its port on this host's loopback address, which never changes. */
+    synchronized int forward(String host, int port) throws IOException {
+        Tunnel tunnel = tunnels.get(host + ":" + port);
+        if (tunnel == null) {
+            tunnel = new Tunnel(() -> streams.filter(Streams::areOpen).map(open -> open.connect(host, port)));
+            tunnels.put(host + ":" + port, tunnel);
+        }
+        return tunnel.port();
     }
 
     /**
-     * Runs a command. If too many are running, it waits for its turn. If sshd still refuses it, since it also counts commands that timed
-     * out here, the command gets a session of its own.
+     * Runs a command. The time in which the machine cannot be reached does not count, up to {@link Patience#LIMIT}.
      *
-     * @param input the command's standard input; the caller closes it. It is not read if the command cannot be started.
-     * @return empty if the command did not end within the limit
-     * @throws IOException if there is no session, or it is lost while the command runs
+     * @param input the command's standard input; the caller closes it
+     * @throws SocketTimeoutException if the command did not end within the limit
      */
-    Optional<ExecResult> run(Duration limit, Duration connect, List<String> command, InputStream input)
-            throws IOException {
-        try {
-            if (!commands.tryAcquire(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                return Optional.empty();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted before it was run", e);
-        }
-        try {
-            return runNow(limit, connect, command, input);
-        } finally {
-            commands.release();
-        }
+    ExecResult run(Streams through, Duration limit, List<String> command, InputStream input) throws IOException {
+        long start = System.nanoTime();
+        Duration stalled = latency.timeStalled();
+        ExecResult result = through.run(shellLine(command), input, () -> {
+            Duration excused = Collections.min(List.of(latency.timeStalled().minus(stalled), Patience.LIMIT));
+            return since(start).minus(excused).compareTo(speed().stretch(limit)) > 0;
+        });
+        speed.accumulateAndGet(HostSpeed.ofCommand(since(start)), HostSpeed::faster);
+        return result;
     }
 
     /**
-     * Runs a command that does nothing, without waiting for its turn.
+     * Runs a command that does nothing.
      *
      * @throws IOException if it cannot be run, or does not end within the limit
      */
     void ping(Duration limit) throws IOException {
-        if (runNow(limit, limit, List.of("true"), InputStream.nullInputStream()).isEmpty()) {
-            throw new SocketTimeoutException("no answer within " + limit.toMillis() + " ms");
-        }
+        Streams through = connect(limit);
+        long start = System.nanoTime();
+        through.run("true", InputStream.nullInputStream(), () -> since(start).compareTo(limit) > 0);
+    }
+
+    private static Duration since(long start) {
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    HostSpeed speed() {
+        return requireNonNull(speed.get());
     }
 
     boolean isOpen() {
-        ClientSession current = session;
-        return current != null && current.isOpen();
+        return streams.filter(Streams::areOpen).isPresent();
     }
 
     /** Notes whether the last call has ended in silence, after all the time that it could get. */
@@ -152,55 +157,9 @@ public final class SshLink {
         return since != null && System.nanoTime() - since < TimeUnit.MINUTES.toNanos(1);
     }
 
-    private Optional<ExecResult> runNow(Duration limit, Duration connect, List<String> command, InputStream input)
-            throws IOException {
-        try {
-            return run(session(connect), limit, command, input);
-        } catch (IOException e) {
-            if (!wasRefused(e)) {
-                throw e;
-            }
-            // The shared session stays open, since other commands and tunnels use it.
-            try (ClientSession own = access.connect(address, connect)) {
-                return run(own, limit, command, input);
-            }
-        }
-    }
-
-    /** Whether sshd refused to start the command. */
-    private static boolean wasRefused(IOException failure) {
-        return failure instanceof SshChannelOpenException || failure.getCause() instanceof SshChannelOpenException;
-    }
-
-    /** Closes the session; the next call opens a new one. */
-    public synchronized void drop() {
-        ClientSession current = session;
-        if (current != null) {
-            current.close(true);
-            session = null;
-        }
-    }
-
-    private int openTunnel(ClientSession current, SshdSocketAddress target) throws IOException {
-        int previous = tunnels.getOrDefault(target, 0);
-        int port;
-        try {
-            port = listen(current, target, previous);
-        } catch (IOException e) {
-            // Another program may have taken the port since the last session.
-            port = listen(current, target, 0);
-        }
-        tunnels.put(target, port);
-        return port;
-    }
-
-    private static int listen(ClientSession current, SshdSocketAddress target, int port) throws IOException {
-        try {
-            return current.startLocalPortForwarding(new SshdSocketAddress("127.0.0.1", port), target)
-                    .getPort();
-        } catch (IllegalStateException e) {
-            throw new IOException("the session was lost meanwhile", e);
-        }
+    /** Gives up all commands and connections; the next call connects again. */
+    public void drop() {
+        streams.ifPresent(Streams::close);
     }
 
     @Override
@@ -214,49 +173,5 @@ public final class SshLink {
                 + words.stream()
                         .map(word -> "'" + word.replace("'", "'\\''") + "'")
                         .collect(Collectors.joining(" "));
-    }
-
-    /** @return empty if the command did not end within the limit; it may still be running then */
-    private static Optional<ExecResult> run(
-            ClientSession session, Duration limit, List<String> command, InputStream input) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        ChannelExec channel = channel(session, command);
-        try {
-            channel.setOut(out);
-            channel.setErr(err);
-            channel.setIn(new NoCloseInputStream(input));
-            channel.open().verify(limit);
-            Set<ClientChannelEvent> seen = channel.waitFor(ENDED, limit);
-            if (seen.contains(ClientChannelEvent.TIMEOUT)) {
-                return Optional.empty();
-            }
-            awaitOutput(channel, () -> out.size() + err.size());
-            Integer exit = channel.getExitStatus();
-            if (exit == null && channel.getExitSignal() == null) {
-                throw new IOException("the session was lost before it ended");
-            }
-            return Optional.of(new ExecResult(exit == null ? -1 : exit, out.toString(UTF_8), err.toString(UTF_8)));
-        } finally {
-            channel.close(true);
-        }
-    }
-
-    private static ChannelExec channel(ClientSession session, List<String> command) throws IOException {
-        try {
-            return session.createExecChannel(shellLine(command));
-        } catch (IllegalStateException e) {
-            throw new IOException("the session was lost before it began", e);
-        }
-    }
-
-    /** Waits until no more output comes. It may never end, since daemons that the command has started can keep it open. */
-    private static void awaitOutput(ChannelExec channel, IntSupplier printed) {
-        int before;
-        Set<ClientChannelEvent> seen;
-        do {
-            before = printed.getAsInt();
-            seen = channel.waitFor(CLOSED, OUTPUT_PAUSE);
-        } while (seen.contains(ClientChannelEvent.TIMEOUT) && printed.getAsInt() > before);
     }
 }

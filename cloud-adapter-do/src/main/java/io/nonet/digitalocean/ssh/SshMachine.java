@@ -2,6 +2,7 @@ package io.nonet.digitalocean.ssh;
 
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.FileArchive;
+import io.nonet.cluster.HostSpeed;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * A machine that is controlled over SSH.
  *
  * <p>Its agents are reached through SSH tunnels, which last as long as this process. They end at the listeners that the node's Toxiproxy
- * has for the host, so faults hit the host's connections as on Docker. If the session is lost, the next call reconnects. Logs are read
+ * has for the host, so faults hit the host's connections as on Docker. Logs are read
  * over SSH, too, so those of a machine without power cannot be read.
  *
  * @param address the private address, for the other nodes
@@ -66,7 +67,7 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     private static final int LONGEST_CHECK = 12;
 
     private static final Duration FILES_LIMIT = Duration.ofSeconds(60);
-    /** Enough for an image of 20 GB at 0.5 MB/s. A connection that breaks ends the command at once. */
+    /** Enough for an image of 20 GB at 0.5 MB/s. */
     private static final Duration ARCHIVE_LIMIT = Duration.ofHours(12);
     /** The port in the addresses of agents on a machine that is down; no program listens there. */
     private static final int CLOSED_PORT = 1;
@@ -112,7 +113,7 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     private int forward(String host, int port) {
         try {
             connect("a tunnel");
-            return link.forward(host, port, CONNECT_LIMIT);
+            return link.forward(host, port);
         } catch (IOException | MachineException e) {
             LOG.debug("{}: no way to its port {}: {}", node.name(), port, e.getMessage());
             return CLOSED_PORT;
@@ -139,21 +140,23 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
     }
 
     private ExecResult run(Duration limit, List<String> command, String words, InputStream input) {
-        connect(words);
         try {
-            return link.run(limit, CONNECT_LIMIT, command, input)
-                    .orElseThrow(() -> new MachineException(
-                            node.name(), "'" + words + "' did not end within " + limit, new TimeoutException()));
+            return link.run(connect(words), limit, command, input);
+        } catch (SocketTimeoutException e) {
+            throw new MachineException(
+                    node.name(),
+                    "'" + words + "' did not end within " + hostSpeed().words(limit),
+                    e);
         } catch (IOException e) {
             throw cannotRun(words, e);
         }
     }
 
     /** Opens the session, if there is none. Unlike a command, that is safe to repeat. */
-    private void connect(String purpose) {
-        patiently(CHECK_LIMIT, limit -> {
+    private Streams connect(String purpose) {
+        return patiently(CHECK_LIMIT, limit -> {
             try {
-                return link.session(limit);
+                return link.connect(limit);
             } catch (IOException e) {
                 throw cannotRun(purpose, e);
             }
@@ -306,8 +309,28 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
 
     @Override
     public void powerOff() {
-        power.turn(false);
-        link.drop();
+        link.latency.expectSilence(true);
+        try {
+            power.turn(false);
+            link.drop();
+        } finally {
+            link.latency.expectSilence(false);
+        }
+    }
+
+    @Override
+    public HostSpeed hostSpeed() {
+        return link.speed();
+    }
+
+    @Override
+    public Duration roundTrip() {
+        return link.latency.roundTrip();
+    }
+
+    @Override
+    public Duration timeStalled() {
+        return link.latency.timeStalled();
     }
 
     @Override

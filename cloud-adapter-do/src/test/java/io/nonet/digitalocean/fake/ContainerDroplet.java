@@ -37,6 +37,7 @@ final class ContainerDroplet implements DropletMachine {
 
     private final DockerClient docker;
     private final Hardware.Order order;
+    private final Distance distance;
     private final String publicAddress;
     private final String publicNetwork;
     private final String privateNetwork;
@@ -62,6 +63,7 @@ final class ContainerDroplet implements DropletMachine {
     ContainerDroplet(
             DockerClient docker,
             Hardware.Order order,
+            Distance distance,
             String publicAddress,
             String publicNetwork,
             String privateNetwork,
@@ -70,6 +72,7 @@ final class ContainerDroplet implements DropletMachine {
             Executor removals) {
         this.docker = docker;
         this.order = order;
+        this.distance = distance;
         this.publicAddress = publicAddress;
         this.publicNetwork = publicNetwork;
         this.privateNetwork = privateNetwork;
@@ -127,7 +130,7 @@ final class ContainerDroplet implements DropletMachine {
                     .withContainerNetwork(new ContainerNetwork()
                             .withIpamConfig(new ContainerNetwork.Ipam().withIpv4Address(order.privateAddress())))
                     .exec();
-            try (InputStream archive = FileArchive.of(metadata())) {
+            try (InputStream archive = FileArchive.of(files())) {
                 docker.copyArchiveToContainerCmd(container)
                         .withTarInputStream(archive)
                         .withRemotePath("/")
@@ -137,8 +140,8 @@ final class ContainerDroplet implements DropletMachine {
         }
     }
 
-    private List<MachineFile> metadata() {
-        List<MachineFile> files = new ArrayList<>();
+    private List<MachineFile> files() throws IOException {
+        List<MachineFile> files = new ArrayList<>(distance.files());
         files.add(metadata("id", Long.toString(order.id())));
         files.add(metadata("hostname", order.name()));
         files.add(metadata("user-data", order.userData()));
@@ -167,6 +170,7 @@ final class ContainerDroplet implements DropletMachine {
     private void start() {
         try {
             docker.startContainerCmd(id).exec();
+            distance.begin(docker, id);
         } catch (NotModifiedException e) {
             // It is on already.
         }

@@ -81,6 +81,7 @@ public final class ContainerDroplets implements Hardware, AutoCloseable {
 
     private final List<ContainerDroplet> droplets = new ArrayList<>();
     private final Map<String, String> networks = new ConcurrentHashMap<>();
+    private volatile Distance distance = Distance.NONE;
 
     private ContainerDroplets(DockerClient docker, String name, Map<String, String> labels, String publicNetwork) {
         this.docker = docker;
@@ -171,6 +172,11 @@ public final class ContainerDroplets implements Hardware, AutoCloseable {
         }
     }
 
+    /** Applies to the droplets that are created from now on. */
+    public void setDistance(Distance value) {
+        distance = value;
+    }
+
     /** The cluster name in the labels of all containers and networks. */
     public String name() {
         return name;
@@ -213,7 +219,8 @@ public final class ContainerDroplets implements Hardware, AutoCloseable {
         if (network == null) {
             throw new IllegalArgumentException("Expected a VPC that was made here, found " + order.vpc());
         }
-        ContainerDroplet droplet = new ContainerDroplet(docker, order, address, name, network, labels, work, removals);
+        ContainerDroplet droplet =
+                new ContainerDroplet(docker, order, distance, address, name, network, labels, work, removals);
         droplets.add(droplet);
         return droplet;
     }

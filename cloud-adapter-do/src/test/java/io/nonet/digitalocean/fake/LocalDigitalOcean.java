@@ -3,6 +3,7 @@ package io.nonet.digitalocean.fake;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -15,7 +16,7 @@ final class LocalDigitalOcean {
     /**
      * Serves an account where others have resources, too. Its droplets are containers, which are removed at the end with their networks.
      *
-     * @param arguments the port on 127.0.0.1, 0 for a free one; then optionally {@code --api-only} for droplets without containers, and
+     * @param arguments the port on 127.0.0.1, 0 for a free one; then optionally {@code --far [SECONDS]}, or {@code --api-only} for droplets without containers, and
      *     TLS with the key in {@code javax.net.ssl.keyStore}
      */
     public static void main(String[] arguments) throws InterruptedException, NoSuchAlgorithmException {
@@ -29,6 +30,7 @@ final class LocalDigitalOcean {
         } else {
             ContainerDroplets machines =
                     ContainerDroplets.start("served-" + ProcessHandle.current().pid(), clock);
+            machines.setDistance(distance(List.of(arguments)));
             // Before the server, so that it also runs if the port is in use.
             Runtime.getRuntime().addShutdownHook(new Thread(machines::close));
             FakeDigitalOcean served = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), machines, port);
@@ -38,15 +40,24 @@ final class LocalDigitalOcean {
         new CountDownLatch(1).await();
     }
 
+    private static Distance distance(List<String> arguments) {
+        if (!arguments.contains("--far")) {
+            return Distance.NONE;
+        }
+        String last = arguments.get(arguments.size() - 1);
+        return last.equals("--far")
+                ? Distance.FAR
+                : new Distance(Distance.FAR.roundTrip(), Duration.ofSeconds(Long.parseLong(last)));
+    }
+
     private static String words(URI uri, ContainerDroplets machines) {
         String words = """
                 DigitalOcean is at %s until you press Ctrl-C; its droplets are containers, labelled nonet.cluster=%s.
                 In another terminal:
 
                   export DIGITALOCEAN_API_URL=%s DIGITALOCEAN_TOKEN=%s
-                  ./nonet up --on digitalocean --region sgp1
-
-                In the eyes of the droplets this computer is %s.""";
+                  export NONET_OPERATOR=%s NONET_DROPLET_BINARIES=upload
+                  ./nonet up --on digitalocean --region sgp1""";
         return words.formatted(uri, machines.name(), uri, FakeDigitalOcean.TOKEN, machines.operatorAddress());
     }
 }

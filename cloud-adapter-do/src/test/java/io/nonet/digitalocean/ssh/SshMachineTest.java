@@ -25,7 +25,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -146,7 +149,7 @@ class SshMachineTest {
     void busyMachineIsUpAndKeepsItsSession() {
         SshMachine machine = machine();
         AtomicBoolean wasDown = new AtomicBoolean();
-        // As many commands as can run at a time; they end after isUp() was called.
+        // They end after isUp() was called.
         List<Integer> commands = List.of(1, 2, 3, 4, 5, 6, 7, 8);
         String script = "touch started-$1; until [ -e checked ]; do sleep 0.1; done";
         Parallel.run(List.of(
@@ -168,21 +171,72 @@ class SshMachineTest {
     }
 
     @Test
-    void refusedCommandGetsItsOwnSession() throws IOException {
+    void commandRunsOnceAndGetsAllInputAlthoughSessionsAreLost() {
+        String text = new Random(1).ints(600_000).mapToObj(Integer::toString).collect(Collectors.joining("\n"));
+        AtomicInteger reads = new AtomicInteger();
+        InputStream input = new ByteArrayInputStream(text.getBytes(UTF_8)) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                if (reads.incrementAndGet() % 70 == 0) {
+                    server.closeSessions();
+                }
+                return super.read(bytes, offset, length);
+            }
+        };
+
+        ExecResult result = machine().script(LIMIT, "echo ran >>\"$1/runs\"; cat", List.of(folder.toString()), input);
+
+        assertThat(reads).hasValueGreaterThan(140);
+        assertThat(result.stdout().equals(text)).as("the output is the input").isTrue();
+        assertThat(folder.resolve("runs")).hasContent("ran");
+    }
+
+    @Test
+    void connectionLosesNoByteWithItsSession() throws IOException {
         SshMachine machine = machine();
+        byte[] sent = new byte[500_000];
         try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             InetSocketAddress way = machine.loopback(agent.getLocalPort()).orElseThrow();
             try (Socket client = new Socket(way.getAddress(), way.getPort());
                     Socket accepted = agent.accept()) {
-                server.refuseCommandsInExistingSessions();
-                assertThat(machine.script(LIMIT, "cat", List.of(), new ByteArrayInputStream("all".getBytes(UTF_8)))
-                                .stdout())
-                        .isEqualTo("all");
-                assertThat(machine.isUp()).isTrue();
-                accepted.getOutputStream().write('x');
-                assertThat(client.getInputStream().read()).isEqualTo('x');
+                client.setSoTimeout((int) LIMIT.toMillis());
+                for (int seed = 0; seed < 3; seed++) {
+                    new Random(seed).nextBytes(sent);
+                    accepted.getOutputStream().write(sent);
+                    server.closeSessions();
+
+                    assertThat(client.getInputStream().readNBytes(sent.length)).isEqualTo(sent);
+                }
+                accepted.shutdownOutput();
+                assertThat(client.getInputStream().read()).isNegative();
             }
         }
+    }
+
+    @Test
+    void commandEndsAlthoughItLeavesADaemonAndItsInput() {
+        String script = "(while [ -d \"$1\" ]; do sleep 0.2; done) & echo started";
+
+        assertThat(machine()
+                        .script(
+                                LIMIT,
+                                script,
+                                List.of(folder.toString()),
+                                new ByteArrayInputStream(new byte[5_000_000])))
+                .isEqualTo(new ExecResult(0, "started\n", ""));
+    }
+
+    @Test
+    void commandIsNotRepeatedIfTheMachineHasForgottenIt() {
+        SshMachine machine = machine();
+        // Its grandparent is the server of streams.pl, which a reboot would end.
+        String script = "echo ran >>\"$1/runs\"; kill $(ps -o ppid= -p $PPID)";
+
+        assertThatThrownBy(
+                        () -> machine.script(LIMIT, script, List.of(folder.toString()), InputStream.nullInputStream()))
+                .isInstanceOf(MachineException.class);
+        assertThat(machine.isUp()).isTrue();
+        assertThat(folder.resolve("runs")).hasContent("ran");
     }
 
     private static void touch(Path file) {
@@ -200,11 +254,11 @@ class SshMachineTest {
         machine.exec(LIMIT, List.of("true"));
         assertThatThrownBy(() -> machine.exec(Duration.ofSeconds(2), List.of("sleep", "30")))
                 .isInstanceOf(MachineException.class)
-                .hasMessageContaining("consul-0: 'sleep 30' did not end within PT2S");
+                .hasMessageContaining("consul-0: 'sleep 30' did not end within");
     }
 
     @Test
-    void commandsBeyondTheServersLimitWait() {
+    void runsMoreCommandsAtOnceThanSshHasChannels() {
         SshMachine machine = machine();
         List<ExecResult> results =
                 Parallel.map(Collections.nCopies(25, "true"), word -> machine.exec(LIMIT, List.of(word)));
@@ -217,8 +271,6 @@ class SshMachineTest {
         try (ServerSocket agent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             InetSocketAddress before = machine.loopback(agent.getLocalPort()).orElseThrow();
             server.closeSessions();
-            // Until this side notices the end of the session, calls fail.
-            machine.awaitAnswer(LIMIT);
             assertThat(machine.loopback(agent.getLocalPort())).contains(before);
             try (Socket client = new Socket(before.getAddress(), before.getPort());
                     Socket accepted = agent.accept()) {

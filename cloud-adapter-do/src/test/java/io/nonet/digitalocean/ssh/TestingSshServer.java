@@ -5,22 +5,10 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.List;
-import java.util.Set;
-import org.apache.sshd.client.future.DefaultOpenFuture;
-import org.apache.sshd.client.future.OpenFuture;
-import org.apache.sshd.common.SshConstants;
-import org.apache.sshd.common.channel.Channel;
-import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.common.session.Session;
-import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.pubkey.PublickeyAuthenticator;
-import org.apache.sshd.server.channel.ChannelSession;
-import org.apache.sshd.server.channel.ChannelSessionFactory;
-import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
-import org.apache.sshd.server.forward.DirectTcpipFactory;
 import org.apache.sshd.server.shell.ProcessShellFactory;
 
 /** An SSH server on the loopback address, which accepts one SSH key and runs all commands. */
@@ -48,7 +36,6 @@ final class TestingSshServer implements AutoCloseable {
                 (user, shown, session) -> KeyUtils.compareKeys(shown, key.pair().getPublic()));
         server.setCommandFactory(
                 (channel, command) -> new ProcessShellFactory(command, "sh", "-c", command).createShell(channel));
-        server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
         server.start();
         return server;
     }
@@ -78,30 +65,6 @@ final class TestingSshServer implements AutoCloseable {
     /** Closes all sessions, as if the network failed. */
     void closeSessions() {
         List.copyOf(server.getActiveSessions()).forEach(session -> session.close(true));
-    }
-
-    /** Refuses new commands in all existing sessions, but not in later ones. */
-    void refuseCommandsInExistingSessions() {
-        Set<Session> full = Set.copyOf(server.getActiveSessions());
-        server.setChannelFactories(List.of(
-                new ChannelSessionFactory() {
-                    @Override
-                    public Channel createChannel(Session session) throws IOException {
-                        return full.contains(session) ? new RefusedChannel() : super.createChannel(session);
-                    }
-                },
-                DirectTcpipFactory.INSTANCE));
-    }
-
-    /** Refuses a command as sshd does if a session already has MaxSessions of them. */
-    private static final class RefusedChannel extends ChannelSession {
-        @Override
-        protected OpenFuture doInit(Buffer buffer) {
-            OpenFuture refused = new DefaultOpenFuture(this, this);
-            refused.setException(
-                    new SshChannelOpenException(getChannelId(), SshConstants.SSH_OPEN_CONNECT_FAILED, "open failed"));
-            return refused;
-        }
     }
 
     /** Restarts with another host key, as if another machine had the address now. */

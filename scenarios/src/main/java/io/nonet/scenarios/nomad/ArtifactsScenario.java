@@ -3,6 +3,7 @@ package io.nonet.scenarios.nomad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.docker.SideContainer;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @Scenario(
         name = "artifacts",
         summary = "A task downloads an artifact and runs it only if the checksum matches.",
+        requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 15)
 public record ArtifactsScenario(Cluster cluster, Story story) implements ClusterStory {
     private static final String GROUP = "script";

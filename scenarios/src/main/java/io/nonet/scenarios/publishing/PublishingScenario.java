@@ -6,6 +6,7 @@ import io.nonet.client.Member;
 import io.nonet.client.MemberStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
+import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 @Scenario(
         name = "publishing",
         summary = "HAProxy, nginx and Fabio lose no request during updates and drains.",
+        requires = Capability.CONTAINERS_BESIDE,
         typicalSeconds = 110,
         notWithAcl = "its load balancers have no tokens")
 public record PublishingScenario(Cluster cluster, Story story) implements ClusterStory {

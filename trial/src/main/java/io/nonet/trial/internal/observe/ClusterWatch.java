@@ -27,6 +27,9 @@ public final class ClusterWatch implements AutoCloseable {
     /** As long as a result allows for a busy machine. */
     private static final Duration LONGEST_STALL = Duration.ofSeconds(2);
 
+    /** Until the next ping to a machine is sent, and is late. */
+    private static final Duration TO_NOTICE_A_STALL = Duration.ofSeconds(1);
+
     /** How long a client may have been silent when Consul reports it, or Nomad, whose heartbeats come at most 20 s apart and 10 s late. */
     private static final Duration TO_CONSULS_REPORT = Duration.ofSeconds(10);
 
@@ -45,6 +48,7 @@ public final class ClusterWatch implements AutoCloseable {
     private final RepeatedWork polling;
     private long lastTick;
     private long knownFailures;
+    private Duration knownStalls;
 
     /**
      * Begins to watch.
@@ -66,6 +70,7 @@ public final class ClusterWatch implements AutoCloseable {
                 .collect(Collectors.toSet());
         this.relayFailures = relayFailures;
         this.knownFailures = relayFailures.getAsLong();
+        this.knownStalls = cluster.timeStalled();
         this.begin = now();
         this.lastTick = begin;
         this.polling = RepeatedWork.start(
@@ -93,6 +98,14 @@ public final class ClusterWatch implements AutoCloseable {
         if (sinceLast.minus(PAUSE).compareTo(LONGEST_STALL) > 0) {
             saw("this computer did not run Nonet for " + Phrases.seconds(sinceLast.minus(PAUSE)), sinceLast, false);
         }
+        Duration stalls = cluster.timeStalled();
+        if (stalls.compareTo(knownStalls) > 0) {
+            saw(
+                    "this computer's connection to the cluster was interrupted",
+                    sinceLast.plus(TO_NOTICE_A_STALL).plus(cluster.roundTrip()),
+                    false);
+        }
+        knownStalls = stalls;
         long failures = relayFailures.getAsLong();
         if (failures > knownFailures) {
             knownFailures = failures;

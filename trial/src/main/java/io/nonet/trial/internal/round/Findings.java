@@ -39,6 +39,6 @@ public final class Findings {
     /** The reason of an inconclusive result, from the trouble and what failed meanwhile. */
     public static String excuse(String trouble, String failures) {
         return "The job may not be to blame: " + trouble
-                + ". Is this computer overloaded? Try again with less running on it.\n" + failures;
+                + ". Is this computer or its network overloaded? Try again with less running on it.\n" + failures;
     }
 }

@@ -4,6 +4,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Polling;
@@ -20,6 +21,7 @@ import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.verdict.RoundJudge;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,7 @@ import java.util.function.Function;
 /** Takes the running jobs of one cluster through one round after another. */
 final class Rounds {
     private static final int LONGEST_REASON = 120;
+    private static final int MOST_REPEATS = 2;
 
     private final TrialRequest request;
     private final Setup setup;
@@ -132,21 +135,47 @@ final class Rounds {
     }
 
     private void runAlone(Disturbance disturbance) {
-        Consumer<Ending> inVain = ending -> log.addInVain(jobs, disturbance, ending);
-        prepare(List.of(disturbance), inVain).ifPresent(round -> {
-            if (Disturber.of(disturbance).needsDependencies()
-                    && setup.chosenDependencies().isEmpty()) {
-                boolean isNamed = request.selection().named().contains(disturbance);
-                String because = "no service of these jobs was called or looked up by another";
-                log.skip(jobs, new TrialPlan.Skip(disturbance, isNamed, because, Optional.empty()));
-                return;
-            }
-            play(round, inVain).ifPresent(played -> add(List.of(disturbance), played));
-            boolean changedValues = round.hasChangedValues();
-            areBack &=
-                    CleanUp.run(story, "restore the values that " + disturbance.label() + " has changed", round::undo)
-                            && !changedValues;
-        });
+        runAlone(disturbance, MOST_REPEATS);
+    }
+
+    /** A round that shows nothing is repeated if Nonet's own connection to the cluster was interrupted in it. */
+    private void runAlone(Disturbance disturbance, int repeats) {
+        Duration stalled = cluster.timeStalled();
+        List<Ending> inVain = new ArrayList<>();
+        Optional<Played> played = prepare(List.of(disturbance), inVain::add)
+                .filter(round -> !skipsForLackOfDependencies(disturbance))
+                .flatMap(round -> playAndUndo(disturbance, round, inVain::add));
+        if ((!inVain.isEmpty() || played.filter(Played::isSpoilt).isPresent())
+                && repeats > 0
+                && cluster.timeStalled().compareTo(stalled) > 0) {
+            String why = "since this computer's connection to the cluster was interrupted";
+            story.step("repeat " + disturbance.label() + ", " + why, () -> {});
+            place.passesOver(disturbance, "will be repeated, " + why);
+            place.begins(List.of(disturbance));
+            runAlone(disturbance, repeats - 1);
+            return;
+        }
+        inVain.forEach(ending -> log.addInVain(jobs, disturbance, ending));
+        played.ifPresent(own -> add(List.of(disturbance), own));
+    }
+
+    private boolean skipsForLackOfDependencies(Disturbance disturbance) {
+        if (!Disturber.of(disturbance).needsDependencies()
+                || !setup.chosenDependencies().isEmpty()) {
+            return false;
+        }
+        boolean isNamed = request.selection().named().contains(disturbance);
+        String because = "no service of these jobs was called or looked up by another";
+        log.skip(jobs, new TrialPlan.Skip(disturbance, isNamed, because, Optional.empty()));
+        return true;
+    }
+
+    private Optional<Played> playAndUndo(Disturbance disturbance, Round round, Consumer<Ending> inVain) {
+        Optional<Played> played = play(round, inVain);
+        boolean changedValues = round.hasChangedValues();
+        areBack &= CleanUp.run(story, "restore the values that " + disturbance.label() + " has changed", round::undo)
+                && !changedValues;
+        return played;
     }
 
     /** Only a round of its own shows which disturbance a job has noticed. */
@@ -221,7 +250,14 @@ final class Rounds {
         }
     }
 
-    private record Played(RoundRecord record, List<JobTried> verdicts) {}
+    private record Played(RoundRecord record, List<JobTried> verdicts) {
+        boolean isSpoilt() {
+            return verdicts.stream()
+                    .flatMap(one -> one.details().stream())
+                    .flatMap(details -> details.findings().stream())
+                    .anyMatch(FindingType.CLUSTER_TROUBLE::matches);
+        }
+    }
 
     /** Runs a round, keeps its record, and judges that. Empty if the cluster or Nonet failed, which {@code inVain} is told. */
     private Optional<Played> play(Round round, Consumer<Ending> inVain) {

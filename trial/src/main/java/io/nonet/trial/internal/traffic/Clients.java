@@ -52,6 +52,8 @@ import java.util.stream.Stream;
 /** The clients that send requests to the jobs' services for as long as a trial lasts, and the ports by which a check reaches these. */
 public final class Clients implements AutoCloseable {
     private static final int PER_PROBE = 4;
+    private static final int MOST_FOR_DISTANCE = 4;
+
     /** Between an answer and a client's next request: four clients send some ninety requests a second. */
     private static final Duration PAUSE = Duration.ofMillis(40);
     /** So many probes get that rate; more share it. Two cores would otherwise answer late through no fault of the job. */
@@ -61,6 +63,9 @@ public final class Clients implements AutoCloseable {
 
     /** Each costs a login, and PostgreSQL a process. */
     private static final int WRITERS = 2;
+    /** With its connection and its login. */
+    private static final int TRIPS_OF_A_WRITE = 10;
+
     /** For the first answer to a request of the user's. */
     private static final Duration LONGEST_ANSWER = Duration.ofMinutes(1);
     /** Consul checks a proxy every 10 s, and then tells the others. */
@@ -138,7 +143,7 @@ public final class Clients implements AutoCloseable {
                     probe,
                     () -> Sender.of(ServiceTraffic.of(
                             probe.service(),
-                            Collections.nCopies(PER_PROBE, throttle.apply(client, own)),
+                            Collections.nCopies(PER_PROBE * moreClients(probe, own), throttle.apply(client, own)),
                             own,
                             timeline)));
             resume(probe);
@@ -147,6 +152,16 @@ public final class Clients implements AutoCloseable {
             }
         }
         return timeout;
+    }
+
+    /** The part of a request's time that is the way to a distant cluster: to connect, for TLS, and to ask. */
+    private Duration travel(ServiceProbe probe) {
+        return cluster.roundTrip().multipliedBy(2L + (probe.call().tls() ? 1 : 0) + (probe.hasSidecar() ? 1 : 0));
+    }
+
+    /** The factor by which more clients make up for the requests that each does not send while it waits for a distant cluster. */
+    private int moreClients(ServiceProbe probe, Duration pause) {
+        return (int) Math.min(MOST_FOR_DISTANCE, 1 + travel(probe).dividedBy(pause));
     }
 
     private void resume(ServiceProbe probe) {
@@ -171,7 +186,7 @@ public final class Clients implements AutoCloseable {
                             Function<Duration, Answered> ask =
                                     timeout -> client(probe, timeout).request(target, timeline.nanos());
                             Answered first = ask.apply(limit);
-                            pace.set(Pace.measure(first, ask));
+                            pace.set(Pace.measure(first, travel(probe), ask));
                             return first.error()
                                     .filter(error -> error.equals(Requests.NO_INSTANCE) || error.equals(Relay.CLOSED));
                         });
@@ -185,7 +200,7 @@ public final class Clients implements AutoCloseable {
                 sent.stream().filter(probe -> !probe.isRequest()).toList();
         // MySQL blocks a host after a hundred connections without a login.
         connections.forEach(this::stop);
-        stores.find(sent, timeout);
+        stores.find(sent, timeout.plus(cluster.roundTrip().multipliedBy(TRIPS_OF_A_WRITE)));
         connections.stream().filter(probe -> !stores.found.containsKey(probe)).forEach(this::resume);
         stores.refused.forEach((probe, why) -> new Story(cluster.timeline())
                 .warn("Service " + probe.service() + " gets no writes, and is asked as before: " + why + "."));
@@ -214,7 +229,8 @@ public final class Clients implements AutoCloseable {
         HttpRecords records = new HttpRecords(
                 requests,
                 call,
-                new ProbeClient(call, dialer(asked), Optional::empty, timeout, cluster.timeline()::nanos));
+                new ProbeClient(
+                        call, dialer(asked), Optional::empty, timeout.plus(travel(asked)), cluster.timeline()::nanos));
         new Waits(cluster.timeline())
                 .until("service " + asked.service() + " has a first record", TO_CARRY, () -> {
                     try {
@@ -425,7 +441,11 @@ public final class Clients implements AutoCloseable {
     private ProbeClient client(ServiceProbe probe, Duration timeout) {
 
         ProbeClient client = new ProbeClient(
-                probe.call(), dialer(probe), Targets.inTurn(listed(probe)), timeout, cluster.timeline()::nanos);
+                probe.call(),
+                dialer(probe),
+                Targets.inTurn(listed(probe)),
+                timeout.plus(travel(probe)),
+                cluster.timeline()::nanos);
         probe.through().ifPresent(client::behind);
         // An answer may have a secret in any encoding, or one that an engine has made.
         return cluster.topology().vault() ? client.withoutBodies() : client;

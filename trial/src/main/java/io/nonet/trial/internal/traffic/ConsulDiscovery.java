@@ -55,7 +55,7 @@ final class ConsulDiscovery implements Discovery {
     private static boolean passesAtItsAgent(Cluster cluster, ServiceInstance instance) {
         try {
             var own = cluster.consul(cluster.topology().node(instance.node().name()))
-                    .withCallTimeout(AGENT_TIMEOUT)
+                    .withCallTimeout(AGENT_TIMEOUT.plus(cluster.roundTrip().multipliedBy(2)))
                     .services();
             String id = instance.service().id();
             // Checks first: they are removed with their service.

@@ -24,16 +24,17 @@ record Pace(Duration answer, int atOnce) {
      * Measures it at one instance.
      *
      * @param first the answer that has come from there
+     * @param travel the time that each request spends on its way to the cluster and back
      * @param ask sends one more request there, with this time limit
      * @return empty if the service is not slow
      */
-    static Optional<Pace> measure(Answered first, Function<Duration, Answered> ask) {
-        if (!isSlow(first)) {
+    static Optional<Pace> measure(Answered first, Duration travel, Function<Duration, Answered> ask) {
+        if (!isSlow(first, travel)) {
             return Optional.empty();
         }
         // A first request may wake a program up.
         Answered second = ask.apply(first.latency().multipliedBy(MOST));
-        if (!isSlow(second)) {
+        if (!isSlow(second, travel)) {
             return Optional.empty();
         }
         Duration answer = second.latency();
@@ -46,8 +47,8 @@ record Pace(Duration answer, int atOnce) {
         return Optional.of(new Pace(answer, Math.max(1, atOnce.get())));
     }
 
-    private static boolean isSlow(Answered request) {
-        return !request.isFailure() && request.latency().compareTo(Requests.SLOW) >= 0;
+    private static boolean isSlow(Answered request, Duration travel) {
+        return !request.isFailure() && request.latency().minus(travel).compareTo(Requests.SLOW) >= 0;
     }
 
     /** A limit for a request that leaves room for a busy machine. */

@@ -18,14 +18,22 @@ class PaceTest {
 
         // The first of these comes alone; the others wait for a worker.
         Optional<Pace> pace = Pace.measure(
-                after(4000), limit -> after(4000 * (1 + Math.max(0, asked.getAndIncrement() - 1) / workers)));
+                after(4000),
+                Duration.ZERO,
+                limit -> after(4000 * (1 + Math.max(0, asked.getAndIncrement() - 1) / workers)));
 
         assertThat(pace).contains(new Pace(Duration.ofSeconds(4), atOnce));
     }
 
     @Test
     void aServiceThatOnlyWakesUpSlowlyIsNotSlow() {
-        assertThat(Pace.measure(after(4000), limit -> after(20))).isEmpty();
+        assertThat(Pace.measure(after(4000), Duration.ZERO, limit -> after(20))).isEmpty();
+    }
+
+    @Test
+    void aDistantServiceIsNotSlow() {
+        assertThat(Pace.measure(after(620), Duration.ofMillis(600), limit -> after(620)))
+                .isEmpty();
     }
 
     private static Answered after(long millis) {

@@ -1,0 +1,54 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.digitalocean.fake.ContainerDroplets;
+import io.nonet.digitalocean.fake.Distance;
+import io.nonet.digitalocean.fake.FakeBehavior;
+import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Set;
+
+/** A fake DigitalOcean whose droplets are containers, and in which others have resources, too. */
+final class TestingCloud implements AutoCloseable {
+    final FakeDigitalOcean fake;
+    final TestingCommands nonet;
+
+    private final ContainerDroplets hardware;
+    private final Set<String> foreign;
+
+    TestingCloud(String name, Path folder) {
+        this(name, folder, Distance.NONE);
+    }
+
+    TestingCloud(String name, Path folder, Distance distance) {
+        Clock clock = Clock.systemUTC();
+        hardware = ContainerDroplets.start(name + "-" + ProcessHandle.current().pid(), clock);
+        hardware.setDistance(distance);
+        fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0);
+        fake.addForeignResources();
+        foreign = fake.everything();
+        nonet = new TestingCommands(
+                folder,
+                fake.uri(),
+                FakeDigitalOcean.TOKEN,
+                Map.of("NONET_OPERATOR", hardware.operatorAddress(), "NONET_DROPLET_BINARIES", "upload"));
+    }
+
+    void assertNothingLeft() {
+        assertThat(fake.everything()).isEqualTo(foreign);
+    }
+
+    void assertSomethingLeft() {
+        assertThat(fake.everything()).isNotEqualTo(foreign);
+    }
+
+    @Override
+    public void close() {
+        try (hardware) {
+            fake.close();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.nonet.digitalocean.internal;
+
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.CacheFolder;
+import io.nonet.digitalocean.setup.DownloadedPrograms;
+import io.nonet.digitalocean.setup.MachineSetUp;
+import io.nonet.digitalocean.setup.UploadedPrograms;
+import io.nonet.digitalocean.setup.UploadedPrograms.ProgramSource;
+import io.nonet.docker.DockerProvisioner;
+import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Where droplets get their programs. */
+public enum Binaries {
+    /** From the release sites. */
+    DOWNLOAD,
+    /** From this computer's machine image. */
+    UPLOAD;
+
+    private static final String VARIABLE = "NONET_DROPLET_BINARIES";
+
+    /** @param option goes before the environment; the caller has checked it */
+    public static Binaries choose(Optional<String> option, Map<String, String> environment) {
+        String word = option.orElse(environment.getOrDefault(VARIABLE, ""));
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "", "download" -> DOWNLOAD;
+            case "upload" -> UPLOAD;
+            default ->
+                throw new EnvironmentUnusableException(
+                        VARIABLE + ": expected download or upload, found '" + word + "'.", "Correct it, or unset it.");
+        };
+    }
+
+    /** Builds the machine image if it is needed. Call it before anything costs money. */
+    public MachineSetUp setUp(
+            Topology topology,
+            Map<String, String> environment,
+            Supplier<DockerProvisioner> connect,
+            Consumer<String> progress) {
+        if (this == DOWNLOAD) {
+            return new MachineSetUp(DownloadedPrograms.from(environment));
+        }
+        DockerProvisioner engine = connect.get();
+        engine.prepare(topology, progress);
+        requireAmd64(engine.imageArchitecture(topology.versions()));
+        return new MachineSetUp(new UploadedPrograms(
+                new Image(engine), CacheFolder.of(environment).resolve("droplets")));
+    }
+
+    public static void requireAmd64(String architecture) {
+        if (!architecture.equals("amd64")) {
+            throw new EnvironmentUnusableException(
+                    "--binaries upload: droplets are amd64, but the machine image on this computer is for "
+                            + architecture + ".",
+                    "Leave out --binaries and " + VARIABLE
+                            + ", so that the droplets download the programs, or launch from an amd64 computer.");
+        }
+    }
+
+    private record Image(DockerProvisioner engine) implements ProgramSource {
+        @Override
+        public String id(Versions versions) {
+            return engine.imageId(versions);
+        }
+
+        @Override
+        public void copy(Versions versions, String path, Path target) {
+            engine.copyFromImage(versions, path, target);
+        }
+
+        @Override
+        public void copyVault(Topology topology, Path target) {
+            engine.copyVault(topology.vaultVersion(), target);
+        }
+    }
+}

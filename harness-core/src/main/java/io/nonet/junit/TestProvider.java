@@ -1,0 +1,85 @@
+package io.nonet.junit;
+
+import io.nonet.cluster.ClusterDirectory;
+import io.nonet.cluster.ClusterPlace;
+import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.Provisioner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where the clusters of a test run are, according to {@code nonet.on} and {@code nonet.cluster}.
+ *
+ * @param folder the one that contains {@code .nonet/}
+ */
+record TestProvider(Path folder, Supplier<Provisioner> connect) {
+    private static final Logger LOG = LoggerFactory.getLogger(TestProvider.class);
+    private static final List<String> BUILD_FILES = List.of("pom.xml", "settings.gradle", "settings.gradle.kts");
+
+    /** @param running the name of the running cluster; empty to launch some */
+    static TestProvider choose(
+            RunSettings settings, Optional<String> running, Path here, Map<String, String> environment, Clock clock) {
+        Path usual = settings.workingDirectory();
+        if (running.isPresent()) {
+            String name = running.get();
+            Optional<Path> ofDroplets = Stream.concat(upwards(usual), upwards(here))
+                    .filter(folder -> Files.exists(
+                            ClusterDirectory.of(folder, name).path().resolve("droplets.json")))
+                    .findFirst();
+            Path folder = ofDroplets.orElse(usual);
+            return new TestProvider(folder, () -> ClusterPlace.find(name, folder, environment, clock)
+                    .orElseGet(() -> {
+                        if (ofDroplets.isPresent()) {
+                            throw withoutAdapter("Cluster " + name + " is on DigitalOcean");
+                        }
+                        return settings.docker();
+                    }));
+        }
+        Path project = projectOf(here);
+        places().flatMap(place -> place.leftovers(project).stream()).forEach(warning -> LOG.warn("{}", warning));
+        return settings.cloud()
+                .map(cloud -> new TestProvider(project, () -> places().flatMap(place ->
+                                place.forTests(cloud, project, settings.properties(), environment, clock).stream())
+                        .findFirst()
+                        .orElseThrow(() -> withoutAdapter("nonet.on asks for DigitalOcean"))))
+                .orElse(new TestProvider(usual, settings::docker));
+    }
+
+    /** The top folder of the build, which all its modules share, and which no {@code mvn clean} empties. */
+    private static Path projectOf(Path here) {
+        Path project = here;
+        for (Path folder : upwards(here).toList()) {
+            if (BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists)) {
+                project = folder;
+            }
+            if (Files.exists(folder.resolve(".git"))) {
+                break;
+            }
+        }
+        return project;
+    }
+
+    private static Stream<Path> upwards(Path folder) {
+        return Stream.iterate(folder, Objects::nonNull, Path::getParent);
+    }
+
+    private static Stream<ClusterPlace> places() {
+        return ServiceLoader.load(ClusterPlace.class).stream().map(ServiceLoader.Provider::get);
+    }
+
+    private static EnvironmentUnusableException withoutAdapter(String need) {
+        return new EnvironmentUnusableException(
+                need + ", but the artifact io.nonet:nonet-cloud-adapter-do is not on the class path of the tests.",
+                "Add it as a dependency with the scope test, in the version of Nonet's other artifacts.");
+    }
+}
