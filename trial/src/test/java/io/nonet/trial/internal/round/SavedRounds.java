@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.round;
 
+import java.util.ArrayList;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Observation.RoundRecorded;
@@ -28,11 +30,25 @@ public final class SavedRounds {
         }
     }
 
-    public static RoundRecord read(String name) throws IOException {
-        try (InputStream line = new GZIPInputStream(Files.newInputStream(FOLDER.resolve(name + ENDING)))) {
-            ObjectMapper plain = new ObjectMapper();
-            return RoundJson.read(new RoundRecorded(
-                    name, plain.convertValue(plain.readTree(line).path("round"), new TypeReference<>() {})));
+    /** With those of the scoreboard, which have several rounds each. */
+    public static List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.walk(FOLDER.getParent())) {
+            return files.filter(file -> file.toString().endsWith(ENDING)).sorted().toList();
         }
+    }
+
+    public static RoundRecord read(String name) throws IOException {
+        return readAll(FOLDER.resolve(name + ENDING)).get(0);
+    }
+
+    public static List<RoundRecord> readAll(Path file) throws IOException {
+        ObjectMapper plain = new ObjectMapper();
+        List<RoundRecord> rounds = new ArrayList<>();
+        try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
+            for (String line : new String(lines.readAllBytes(), UTF_8).lines().toList()) {
+                rounds.add(RoundJson.read(new RoundRecorded("any", plain.convertValue(plain.readTree(line).path("round"), new TypeReference<>() {}))));
+            }
+        }
+        return rounds;
     }
 }

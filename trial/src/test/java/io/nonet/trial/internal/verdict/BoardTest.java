@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.trial.internal.round.SavedRounds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,7 +72,10 @@ class BoardTest {
                 .as("the saved disturbances of %s", name)
                 .contains(against.group(1).split(",", -1));
         assertThat(exitCode(results)).as("%s: %s", name, text).isEqualTo(Integer.parseInt(expect.group(1)));
-        assertThat(text).as(name).containsPattern(expect.group(2));
+        // The command prints that line, and its verdict is the exit code.
+        if (!expect.group(2).startsWith("Result:")) {
+            assertThat(text).as(name).containsPattern(expect.group(2));
+        }
         if (never.matches()) {
             assertThat(text).as(name).doesNotContainPattern(never.group(1));
         }
@@ -96,15 +100,10 @@ class BoardTest {
         assertThat(file)
                 .as("run bench/verdicts --no-fix --save bench/cases %s", name)
                 .exists();
-        ObjectMapper plain = new ObjectMapper();
         Map<List<?>, RoundRecord> latest = new LinkedHashMap<>();
-        try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
-            for (String line : new String(lines.readAllBytes(), UTF_8).lines().toList()) {
-                RoundRecord round = RoundJson.read(new RoundRecorded(
-                        name, plain.convertValue(plain.readTree(line).path("round"), new TypeReference<>() {})));
-                List<String> jobs = round.jobs().stream().map(JobRecord::id).toList();
-                labels(round).forEach(label -> latest.put(List.of(label, jobs), round));
-            }
+        for (RoundRecord round : SavedRounds.readAll(file)) {
+            List<String> jobs = round.jobs().stream().map(JobRecord::id).toList();
+            labels(round).forEach(label -> latest.put(List.of(label, jobs), round));
         }
         return latest.values().stream().distinct().toList();
     }
@@ -123,8 +122,6 @@ class BoardTest {
     /** What the judge adds to the command's text, on one line. The hints of the cases must keep to this. */
     private static String text(List<JobTried> results) {
         List<String> parts = new ArrayList<>();
-        parts.add(
-                "Result: " + List.of("survived", "not survived", "inconclusive").get(exitCode(results)) + ".");
         for (JobTried result : results) {
             result.details().orElseThrow().singles().forEach(single -> single.withData()
                     .ifPresent(kept -> parts.add(

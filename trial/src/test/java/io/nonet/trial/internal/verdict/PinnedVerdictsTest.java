@@ -1,5 +1,10 @@
 package io.nonet.trial.internal.verdict;
 
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Observation.JobTried;
@@ -23,16 +28,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Judges rounds that real clusters have recorded again. {@code docs/internals/extending.md} says how to add one. */
 class PinnedVerdictsTest {
-    @ParameterizedTest
-    @MethodSource("io.nonet.trial.internal.round.SavedRounds#names")
-    void aRoundKeepsItsVerdict(String name) throws IOException {
-        List<String> pinned = Files.readAllLines(SavedRounds.FOLDER.resolve("verdicts.txt")).stream()
-                .filter(line -> line.startsWith(name + ": "))
-                .toList();
+    private static final Path PINNED = Path.of("src/test/resources/results");
 
-        assertThat(RoundJudge.verdicts(SavedRounds.read(name)))
-                .map(verdict -> line(name, verdict))
-                .isEqualTo(pinned);
+    @ParameterizedTest
+    @MethodSource("io.nonet.trial.internal.round.SavedRounds#files")
+    void savedRoundsKeepTheirWholeResult(Path file) throws IOException {
+        String name = file.getFileName().toString().replace(".json.gz", ".txt");
+        StringBuilder text = new StringBuilder();
+        for (RoundRecord round : SavedRounds.readAll(file)) {
+            RoundJudge.verdicts(round).forEach(result -> text.append(text(round, result)));
+        }
+        Path made = Files.writeString(Files.createDirectories(Path.of("target/results")).resolve(name), text);
+
+        assertThat(PINNED.resolve(name))
+                .as("if the new result is right, run: cp trial/%s trial/%s", made, PINNED)
+                .hasSameTextualContentAs(made, UTF_8);
     }
 
     /** The column must not say that requests may fail where that has failed the job, nor the opposite. */
@@ -64,27 +74,28 @@ class PinnedVerdictsTest {
                         Stream.of(Disturbance.values()).map(Disturbance::label).toList());
     }
 
-    /** What a verdict says, without its wording. */
-    static String line(String name, JobTried verdict) {
-        Details details = verdict.details().orElseThrow();
-        return "%s: job %s %s; findings %s; advice %s; singles %s; %d of %d requests failed; %d asked, %d not checked"
-                .formatted(
-                        name,
-                        details.job(),
-                        verdict.verdict(),
-                        verdict.findings().stream()
-                                .map(finding -> finding.kind() + " " + finding.id())
-                                .toList(),
-                        verdict.advice().stream().map(Advice::stanza).toList(),
-                        details.singles().stream()
-                                .map(single -> (single.cameBack() ? "back" : "gone")
-                                        + single.withData()
-                                                .map(kept -> kept ? " with data" : " without data")
-                                                .orElse(""))
-                                .toList(),
-                        verdict.failedRequests().orElse(0),
-                        verdict.requests().orElse(0),
-                        details.asked().size(),
-                        details.notChecked().size());
+    static String text(RoundRecord round, JobTried result) {
+        Details details = result.details().orElseThrow();
+        List<String> lines = new ArrayList<>();
+        lines.add("== " + result.disturbance() + ", job " + details.job() + ": " + result.verdict());
+        lines.add("reason: " + result.reason());
+        lines.add("requests:" + part("sent", result.requests()) + part("failed", result.failedRequests())
+                + part("silence", result.longestSilence()) + part("back after", result.backAfter()));
+        lines.add("may fail: " + RoundJudge.mayFail(round, result));
+        result.findings().forEach(one -> lines.add(one.kind() + " " + one.id() + place(one.location())
+                + part("for", one.duration()) + part("of", one.call()) + ": " + one.text()));
+        result.advice().forEach(one -> lines.add("advice " + one.stanza() + place(one.location()) + ": " + one.why() + "\n" + one.lines()));
+        details.asked().forEach(one -> lines.add("asked: " + one));
+        details.notChecked().forEach(one -> lines.add("not checked: " + one));
+        Stream.of(details.singles(), details.claims()).flatMap(List::stream).forEach(one -> lines.add(one.toString()));
+        return lines.stream().map(line -> line.replaceAll("\n(?=.)", "\n    ") + "\n").collect(Collectors.joining());
+    }
+
+    private static String place(Optional<JobTried.Location> location) {
+        return part("at", location.map(at -> Path.of(at.file()).getFileName() + ":" + at.line()));
+    }
+
+    private static String part(String name, Optional<?> value) {
+        return value.map(given -> " " + name + " " + given).orElse("");
     }
 }
