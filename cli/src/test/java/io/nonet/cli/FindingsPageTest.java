@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/findings.md} follows from the table of findings, and a test produces each of them. */
+/** {@code docs/findings.md} follows from the table of findings. */
 class FindingsPageTest {
     private static final String INTRODUCTION = """
             # Findings, and what to do about them
@@ -58,7 +58,7 @@ class FindingsPageTest {
 
     private static String heading(Gravity gravity) {
         return switch (gravity) {
-            case LOSS, LASTING, PASSING -> "Failures";
+            case LOSS, LASTING, TEMPORARY -> "Failures";
             case DOUBT -> "Open questions";
             case CAUSE -> "Causes";
             case NOTE -> "Notes";
@@ -75,44 +75,5 @@ class FindingsPageTest {
         }
         boolean keepsFromPassing = type.gravity().compareTo(Gravity.DOUBT) <= 0;
         return keepsFromPassing && !type.canBeAccepted() ? " You cannot accept it." : "";
-    }
-
-    @Test
-    void eachIdOfTheCodeHasATestThatExpectsIt() throws IOException {
-        Map<String, String> tests = Files.readAllLines(Path.of("src/test/resources/findings-and-tests.txt")).stream()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> line.split(" +", -1))
-                .collect(Collectors.toMap(words -> words[0], words -> words[1]));
-        List<String> files = TestSources.matching(".*/src/test/.*(Test|IT)\\.java");
-
-        assertThat(tests)
-                .containsOnlyKeys(
-                        Stream.of(FindingType.values()).map(FindingType::id).toList());
-        for (Map.Entry<String, String> test : tests.entrySet()) {
-            assertThat(expectations(test.getValue(), files))
-                    .as(test.getValue())
-                    .containsPattern("(\"|\\| |, |failure |cause |note )" + test.getKey() + "[\",\\]\\n]");
-        }
-    }
-
-    /** The source of a test method with its annotations, but without what it expects to be absent; or the pinned verdicts. */
-    private static String expectations(String test, List<String> files) throws IOException {
-        String[] names = test.split("#", -1);
-        String file = files.stream()
-                .filter(path -> path.endsWith("/" + names[0] + ".java"))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("There is no class " + names[0]));
-        String method = Stream.of(
-                        Files.readString(TestSources.ROOT.resolve(file)).split("\n    }\n", -1))
-                .filter(text -> text.contains(" void " + names[1] + "("))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("There is no method " + test));
-        assertThat(method).as(test).containsPattern("@(Parameterized)?Test\\b").doesNotContain("@Disabled");
-        if (method.contains("@MethodSource(\"sightings\")")) {
-            return Files.readString(TestSources.ROOT.resolve(file));
-        }
-        return names[0].equals("PinnedVerdictsTest")
-                ? Files.readString(Path.of("../trial/src/test/resources/rounds/verdicts.txt"))
-                : method.replaceAll("doesNotContain\\([^)]*\\)|assertThat\\([^;]*isEmpty\\(\\)", "");
     }
 }

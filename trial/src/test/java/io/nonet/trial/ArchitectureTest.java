@@ -33,7 +33,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule verdictsNeedNoCluster = noClasses()
             .that()
-            .resideInAnyPackage("..internal.verdict", "..internal.advice")
+            .resideInAnyPackage("..internal.facts", "..internal.advice", "..internal.rules", "..internal.verdict")
             .should()
             .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                             "io.nonet.cluster..",
@@ -43,6 +43,13 @@ class ArchitectureTest {
                             "..internal.traffic",
                             "..internal.disturb")
                     .or(JavaClass.Predicates.belongToAnyOf(RunningJob.class, Timeline.class, Hidden.class)));
+
+    @ArchTest
+    static final ArchRule onlyRulesMakeFindings = noClasses()
+            .that()
+            .resideInAnyPackage("..internal.facts", "..internal.advice")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.belongToAnyOf(Finding.class));
 
     /** What they judged themselves, no saved round could replay. */
     @ArchTest

@@ -132,7 +132,7 @@ final class FailureText {
         Map<String, List<Finding>> byId = ofKind(Finding.FAILURE, one)
                 .sorted(Comparator.comparing(FindingType::gravityOf))
                 .collect(Collectors.groupingBy(
-                        finding -> isVerbose || FindingType.gravityOf(finding) != Gravity.PASSING
+                        finding -> isVerbose || FindingType.gravityOf(finding) != Gravity.TEMPORARY
                                 ? finding.text()
                                 : finding.id(),
                         LinkedHashMap::new,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public enum FindingType {
     FAILED_REQUESTS(
-            Gravity.PASSING,
+            Gravity.TEMPORARY,
             Accept.YES,
             "Requests failed although nothing had crashed, as in a drain or an update. After a crash, it means"
                     + " that a new instance was listed as healthy and failed its requests for too long.",
@@ -24,7 +24,7 @@ public enum FindingType {
                     + " instance cannot answer while it is replaced, so run two, or allow the outage with"
                     + " `--max-outage`."),
     OUTAGE(
-            Gravity.PASSING,
+            Gravity.TEMPORARY,
             Accept.YES,
             "No request got a good answer for more than 5 s, or for more than your `--max-outage`. For a service"
                     + " that gets no requests, it means that no instance was healthy.",
@@ -32,14 +32,14 @@ public enum FindingType {
                     + " must have [a single instance](data.md), the note `downtime` tells which timers made up the"
                     + " outage. Shorten those, and say with `--max-outage` how much you accept."),
     CHECK_FAILED(
-            Gravity.PASSING,
+            Gravity.TEMPORARY,
             Accept.YES,
             "The command of your `--check` failed after the disturbance, or during it when it should have passed."
                     + " The text has its first error. If it only failed briefly during a crash, this is a note.",
             "Fix what your check has found. If the check itself cannot bear a short outage, let it test"
                     + " `NONET_PHASE` and judge only `after`."),
     DEPENDENCY(
-            Gravity.PASSING,
+            Gravity.TEMPORARY,
             Accept.YES,
             "A service that the group calls was slow or gone. Meanwhile the group did not answer, was restarted or"
                     + " failed your check, or it did not recover afterwards. An answer with an error counts as an"
@@ -651,7 +651,7 @@ public enum FindingType {
         /** A failure that stays until somebody acts. */
         LASTING,
         /** A failure that ends by itself. */
-        PASSING,
+        TEMPORARY,
         /** Nonet cannot say yes or no. Of several in one result, the first of the table counts. */
         DOUBT,
         /** It has led to a failure. */
@@ -666,7 +666,7 @@ public enum FindingType {
         WARNING;
 
         public boolean isFailure() {
-            return compareTo(PASSING) <= 0;
+            return compareTo(TEMPORARY) <= 0;
         }
     }
 

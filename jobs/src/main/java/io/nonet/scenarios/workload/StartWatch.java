@@ -6,11 +6,10 @@ import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.client.vault.VaultClient;
 import io.nonet.jobs.internal.image.ClientPulls;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.model.TaskLives;
 import io.nonet.jobs.internal.vault.Engines;
-import io.nonet.jobs.internal.vault.VaultLogin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,12 +41,14 @@ public final class StartWatch {
     private static final Pattern MISSING_DATA =
             Pattern.compile("(kv|nomad\\.var|vault)\\.(?:block|read|write|list|pki)\\(([^@)]+)");
 
-    private static final String TERMINATED = "Terminated";
-    private static final String TEMPLATE = "Template";
-
     /** Types of events that say why a task does not run. */
-    private static final Set<String> CAUSES = Set.of(
-            TERMINATED, "Driver Failure", "Setup Failure", "Failed Validation", "Failed Artifact Download", TEMPLATE);
+    private static final Set<EventType> CAUSES = Set.of(
+            EventType.EXIT,
+            EventType.CANNOT_START,
+            EventType.FAILED_VALIDATION,
+            EventType.TEMPLATE_WAITS,
+            EventType.TEMPLATE_FAILED,
+            EventType.NO_VAULT_TOKEN);
 
     /** How often a service's task is started on one client by default: once, and two restarts. */
     private static final int MAX_ENDS = 3;
@@ -108,7 +109,7 @@ public final class StartWatch {
 
     private void requireImages(List<StoppedTask> stopped) {
         for (StoppedTask task : stopped) {
-            if (ClientPulls.isFailure(task.cause())) {
+            if (EventType.FAILED_PULL.matches(task.cause())) {
                 throw new JobFileException(message(task) + "\n  What to do: " + ClientPulls.REMEDY + ".");
             }
         }
@@ -158,7 +159,7 @@ public final class StartWatch {
     private String message(StoppedTask task) {
         String subject = "Task " + task.name() + " of " + task.allocation().name() + " on "
                 + task.allocation().nodeName();
-        String message = task.cause().type().equals(TERMINATED)
+        String message = EventType.EXIT.matches(task.cause())
                 ? subject + " ended: " + task.cause().displayMessage() + lastLines(task)
                 : subject + " cannot start: " + task.cause().displayMessage()
                         + advice(task.cause().displayMessage());
@@ -198,9 +199,7 @@ public final class StartWatch {
     }
 
     private static boolean isCause(Event event) {
-        return CAUSES.contains(event.type())
-                || event.displayMessage().startsWith("Template failed")
-                || VaultLogin.hasFailed(event);
+        return CAUSES.stream().anyMatch(type -> type.matches(event));
     }
 
     /** The tasks that should run, but have ended or cannot start. */
@@ -235,7 +234,7 @@ public final class StartWatch {
                 // Nomad keeps only the last ten events of a task.
                 .mapToLong(state -> Math.max(
                         state.events().stream()
-                                .filter(event -> isCause(event) && !event.type().equals(TEMPLATE))
+                                .filter(event -> isCause(event) && !EventType.TEMPLATE_WAITS.matches(event))
                                 .count(),
                         state.restarts() + (state.failed() ? 1L : 0L)))
                 .sum();
@@ -247,11 +246,11 @@ public final class StartWatch {
             return state.failed();
         }
         // Another task of the job may write what the template waits for; without one nobody will.
-        if (cause(state).filter(event -> event.type().equals(TEMPLATE)).isPresent()) {
+        if (cause(state).filter(EventType.TEMPLATE_WAITS::matches).isPresent()) {
             return job.model().tasks().size() == 1;
         }
         boolean restarts = !state.failed()
-                && TaskLives.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
+                && EventType.restartDelay(state).orElse(Duration.ZERO).compareTo(LONGEST_DELAY) <= 0;
         return !restarts && (ends >= MAX_ENDS || !isRescheduled(group));
     }
 
@@ -288,7 +287,7 @@ public final class StartWatch {
         /** When Nomad restarts the task; empty if it does not. */
         String restart() {
             return Optional.ofNullable(allocation.taskStates().get(name))
-                    .flatMap(TaskLives::restartDelay)
+                    .flatMap(EventType::restartDelay)
                     .map(delay -> "Nomad restarts it in " + delay.toSeconds() + " s.")
                     .orElse("");
         }

@@ -13,8 +13,8 @@ import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.advice.DryRunNotes;
-import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.run.FileChoice;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ public record DryRun(
         }
         UnaryOperator<List<String>> hidden =
                 texts -> texts.stream().map(file::withoutSecrets).toList();
-        List<Advice> advice = JobAdvice.forFile(model, Placement.scheduler(topology)).stream()
+        List<Advice> advice = WithoutRound.advice(model, Placement.scheduler(topology)).stream()
                 .map(change -> new Advice(
                         change.stanza(), change.why(), file.withoutSecrets(change.lines()), change.location()))
                 .toList();

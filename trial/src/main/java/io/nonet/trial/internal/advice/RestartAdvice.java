@@ -2,7 +2,6 @@ package io.nonet.trial.internal.advice;
 
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
-import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.round.Group;
 import java.time.Duration;
@@ -15,7 +14,7 @@ import java.util.Optional;
 
 /** What to change so that Nomad keeps trying to run a task. */
 public final class RestartAdvice {
-    static final String WITHOUT_LIMIT = """
+    public static final String WITHOUT_LIMIT = """
             reschedule {
               attempts       = 0
               delay          = "5s"
@@ -55,8 +54,8 @@ public final class RestartAdvice {
                             "restart",
                             "Let Nomad restart the task for ever, with a short pause when its attempts are used up."
                                     + (group.isSystem() ? " Nothing replaces a failed instance of a system job." : ""),
-                            ServiceAdvice.block(
-                                    "task \"" + task + "\"",
+                            ServiceAdvice.inTask(
+                                    task,
                                     ServiceAdvice.block(
                                             "restart",
                                             (block.restart().attempts() == 0 ? "attempts = 1\n" : "")
@@ -81,8 +80,7 @@ public final class RestartAdvice {
 
     /** A service in the group has no grace after a crash, so its limit must outlast a restart. */
     private static Advice checkRestart(Group group, ServiceBlock service, CheckBlock check) {
-        Duration restart = group.block().tasks().stream()
-                .filter(TaskBlock::isMain)
+        Duration restart = group.mainTasks()
                 .map(task -> task.restart().longestDelay())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)

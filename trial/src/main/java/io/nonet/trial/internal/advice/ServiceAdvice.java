@@ -1,17 +1,21 @@
 package io.nonet.trial.internal.advice;
 
+import io.nonet.jobs.internal.model.CheckBlock;
+import io.nonet.jobs.internal.model.Origin;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.ServiceProbe;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What to add to the services of a group. */
-final class ServiceAdvice {
+/** What to add to the services of a group, and the blocks around any advice. */
+public final class ServiceAdvice {
     private ServiceAdvice() {}
 
     /**
@@ -20,7 +24,7 @@ final class ServiceAdvice {
      * @param probes those that reach the group
      * @return empty if no such service can get either check
      */
-    static Optional<Advice> check(Group group, List<ServiceProbe> probes) {
+    public static Optional<Advice> check(Group group, List<ServiceProbe> probes) {
         return ServiceProbe.asked(group, probes).stream()
                 .filter(service -> service.checks().isEmpty())
                 .flatMap(service -> request(service, probes).stream()
@@ -70,23 +74,34 @@ final class ServiceAdvice {
 
     static Advice inService(Group group, ServiceBlock service, String stanza, String why, String lines) {
         String block = block("service", "name = \"" + service.name() + "\"\n\n" + lines);
-        return new Advice(
-                stanza,
-                why,
-                block(
-                        "group \"" + group.name() + "\"",
-                        service.task()
-                                .map(task -> block("task \"" + task + "\"", block))
-                                .orElse(block)),
-                Findings.location(service.origin()));
+        return at(service.origin(), group, stanza, why, around(service, block));
     }
 
-    static Advice inGroup(Group group, String stanza, String why, String lines) {
-        return new Advice(
-                stanza, why, block("group \"" + group.name() + "\"", lines), Findings.location(group.origin()));
+    public static Advice interval(Group group, ServiceBlock service, CheckBlock check, Duration interval) {
+        String why = "Check more often. Callers find a new instance only when its check has passed, up to "
+                + Phrases.seconds(check.interval()) + " after it is ready.";
+        String lines = "service {\n  name = \"%s\"\n  check {\n    type     = \"%s\"\n    interval = \"%ds\"\n  }\n}"
+                .formatted(service.name(), check.type(), interval.toSeconds());
+        return at(check.origin(), group, "interval", why, around(service, lines));
     }
 
-    static String block(String head, String lines) {
+    private static String around(ServiceBlock service, String block) {
+        return service.task().map(task -> inTask(task, block)).orElse(block);
+    }
+
+    public static Advice inGroup(Group group, String stanza, String why, String lines) {
+        return at(group.origin(), group, stanza, why, lines);
+    }
+
+    static Advice at(Origin origin, Group group, String stanza, String why, String lines) {
+        return new Advice(stanza, why, block("group \"" + group.name() + "\"", lines), Findings.location(origin));
+    }
+
+    public static String inTask(String task, String lines) {
+        return block("task \"" + task + "\"", lines);
+    }
+
+    public static String block(String head, String lines) {
         return head + " {\n" + lines.indent(2).replaceAll("(?m)^ +$", "") + "}";
     }
 }

@@ -5,6 +5,7 @@ import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.ServiceProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,29 @@ import java.util.Optional;
 
 /** Advises a {@code shutdown_delay} in the block in which it has an effect on a service. */
 public final class ShutdownDelay {
+    /** For callers to learn that an instance is leaving. */
+    private static final Duration USUAL = Duration.ofSeconds(5);
+
     private ShutdownDelay() {}
 
-    /** Those of these services whose instances stop at the moment at which they are removed. */
-    static List<ServiceBlock> lacking(Group group, List<ServiceBlock> services) {
-        return services.stream()
+    /** For the services of these probes whose instances stop at the moment at which they are removed. */
+    public static Optional<Advice> whereLacking(Group group, List<ServiceProbe> probes, String why) {
+        List<ServiceBlock> lacking = ServiceProbe.asked(group, probes).stream()
                 .filter(service -> group.shutdownDelay(service).isZero())
                 .toList();
+        return lacking.isEmpty() ? Optional.empty() : Optional.of(advice(group, lacking, USUAL, why));
+    }
+
+    /** Removes it from a single instance, wherever the file has one. */
+    public static Advice none(Group group) {
+        String line = line(Duration.ZERO);
+        List<String> lines = new ArrayList<>(group.block().shutdownDelay().isZero() ? List.of() : List.of(line));
+        group.block().tasks().stream()
+                .filter(task -> !task.shutdownDelay().isZero())
+                .forEach(task -> lines.add(ServiceAdvice.inTask(task.name(), line)));
+        String why =
+                "Stop the only instance at once. While it waits, callers do not find it, and its replacement cannot start.";
+        return ServiceAdvice.inGroup(group, "shutdown_delay", why, String.join("\n", lines));
     }
 
     /** For a task that has to run for as long as another, which has the service. */
@@ -27,7 +44,7 @@ public final class ShutdownDelay {
                 group,
                 "shutdown_delay",
                 "Keep this task running for as long as the one that has the service.",
-                ServiceAdvice.block("task \"" + task + "\"", line(delay)));
+                ServiceAdvice.inTask(task, line(delay)));
     }
 
     /** Rounded up to seconds. */
@@ -45,7 +62,7 @@ public final class ShutdownDelay {
         boolean isForGroup =
                 services.stream().anyMatch(service -> service.task().isEmpty());
         List<String> lines = new ArrayList<>(isForGroup ? List.of(line) : List.of());
-        tasks.forEach(task -> lines.add(ServiceAdvice.block("task \"" + task.name() + "\"", line)));
+        tasks.forEach(task -> lines.add(ServiceAdvice.inTask(task.name(), line)));
         return new Advice(
                 "shutdown_delay",
                 why + (tasks.isEmpty() ? "" : " A service in a task needs the delay in that task."),

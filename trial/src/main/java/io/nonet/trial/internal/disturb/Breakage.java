@@ -3,6 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.standin.BrokenVersions;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -54,19 +55,17 @@ final class Breakage {
                 switch (defect) {
                     // The first task that fails keeps the others from trying.
                     case NEVER_STARTS ->
-                        group.lastingTasks().stream().anyMatch(task -> has(allocation, task, "Driver Failure"));
-                    case NEVER_PASSES -> has(allocation, mainTask(), "Started");
-                    case DIES -> killIfDue(group.withTasks(health)) && has(allocation, mainTask(), "Terminated");
+                        group.lastingTasks().stream().anyMatch(task -> has(allocation, task, EventType.DRIVER_FAILURE));
+                    case NEVER_PASSES -> has(allocation, mainTask(), EventType.STARTED);
+                    case DIES -> killIfDue(group.withTasks(health)) && has(allocation, mainTask(), EventType.EXIT);
                 };
         if (shows && shown.add(allocation.id()) && shown.size() == 1) {
             stage.notes.tookEffect(Phrases.name(allocation) + " had " + defect.version());
         }
     }
 
-    private static boolean has(Allocation allocation, String task, String event) {
-        return Stream.ofNullable(allocation.taskStates().get(task))
-                .flatMap(state -> state.events().stream())
-                .anyMatch(one -> one.type().equals(event));
+    private static boolean has(Allocation allocation, String task, EventType type) {
+        return Stream.ofNullable(allocation.taskStates().get(task)).anyMatch(type::isIn);
     }
 
     private String mainTask() {

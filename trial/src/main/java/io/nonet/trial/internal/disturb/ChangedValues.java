@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.trial.internal.jobs.Waits;
@@ -98,7 +99,7 @@ final class ChangedValues {
             affected.forEach((one, before) -> {
                 if (!reached.contains(one)
                         && (one.block().tellsItsTask()
-                                ? one.hasNewEvent("Template")
+                                ? one.hasNewEvent(EventType.BY_TEMPLATE)
                                 : !one.rendered().equals(before))) {
                     reached.add(one);
                 }

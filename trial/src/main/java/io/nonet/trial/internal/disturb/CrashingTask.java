@@ -2,6 +2,7 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.RestartBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.workload.Polling;
@@ -115,14 +116,13 @@ final class CrashingTask implements Disturber {
     /** Returns whether that has used up its attempts. */
     private static boolean kill(Stage stage, Task task) {
         Supplier<Optional<Event>> decision = () -> task.newEvents().stream()
-                .filter(event -> event.type().endsWith("Restarting"))
+                .filter(EventType.RESTART_DECISION::matches)
                 .findFirst();
         stage.story.step("kill " + task.description(), task::kill);
         stage.waits.forCluster("Nomad has decided on a restart", Polling.SOON, Waits.that(() -> decision.get()
                 .isPresent()));
         return decision.get()
-                .filter(event -> event.type().equals("Not Restarting")
-                        || event.details().getOrDefault("restart_reason", "").contains("Exceeded"))
+                .filter(event -> EventType.NOT_RESTARTING.matches(event) || EventType.ATTEMPTS_USED_UP.matches(event))
                 .isPresent();
     }
 }

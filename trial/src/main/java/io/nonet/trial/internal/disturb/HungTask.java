@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.topology.Topology;
@@ -97,8 +98,7 @@ final class HungTask implements Disturber {
 
         long since = stage.cluster.timeline().nanos();
         Supplier<Optional<Task>> stillHanging = () -> tasks.stream()
-                .filter(task -> task.newEvents().stream()
-                        .noneMatch(event -> event.type().equals("Terminated")))
+                .filter(task -> task.newEvents().stream().noneMatch(EventType.EXIT::matches))
                 .findFirst();
         try {
             long frozen = stage.story.step(

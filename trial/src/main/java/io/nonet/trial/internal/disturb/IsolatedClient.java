@@ -2,7 +2,6 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.NetworkFault;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.advice.JobAdvice;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -26,7 +25,7 @@ final class IsolatedClient implements Disturber {
     public Optional<Occasion> occasion(Group group, List<Group> all) {
         boolean worksAlone = !group.isSystem()
                 && group.count() == 1
-                && (group.services().isEmpty() || JobAdvice.keepsDataOrWorksAlone(group.block()));
+                && (group.services().isEmpty() || group.keepsDataOrWorksAlone());
         // Callers of a single instance fail here in any case, and so does batch work.
         return Optional.of(new Occasion(
                         "a client that is cut off goes on running the only instance of " + group

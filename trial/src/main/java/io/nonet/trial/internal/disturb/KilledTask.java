@@ -69,10 +69,10 @@ final class KilledTask implements Disturber {
         List<Task> choice = next.isEmpty() ? running : next;
         Task victim = choice.get(stage.victims.random.nextInt(choice.size()));
         leader.ifPresent(own -> stage.victims.hits(group, own, victim.allocation()));
-        Optional<TaskState.Event> before = victim.reload().lastEvent("Terminated");
+        Optional<TaskState.Event> before = victim.reload().lastExit();
         stage.story.step("kill " + victim.description(), victim::kill);
         stage.waits.forCluster("the task has ended", Polling.SOON, Waits.that(() -> !victim.reload()
-                .lastEvent("Terminated")
+                .lastExit()
                 .equals(before)));
         stage.victims.hits(group);
         stage.notes.tookEffect(victim.description() + " got SIGKILL and ended");

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.template.SecretRead;
@@ -53,9 +54,8 @@ public record LiveTemplate(TrialJob job, Group group, Task task, TaskBlock owner
         return job.running.cluster().machine(task.allocation().nodeName());
     }
 
-    boolean hasNewEvent(String words) {
-        return task.newEvents().stream()
-                .anyMatch(event -> event.displayMessage().contains(words));
+    boolean hasNewEvent(EventType type) {
+        return task.newEvents().stream().anyMatch(type::matches);
     }
 
     boolean isWatched() {

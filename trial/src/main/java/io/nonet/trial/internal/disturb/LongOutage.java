@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Sighting.Retries;
 import io.nonet.trial.internal.round.Sighting.Shortened;
@@ -27,7 +28,7 @@ final class LongOutage {
     }
 
     private static boolean gaveUp(LiveTemplate template) {
-        return template.hasNewEvent("Template failed");
+        return template.hasNewEvent(EventType.TEMPLATE_FAILED);
     }
 
     /** Notes what has become of the templates. */

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.jobs.TrialJob;
@@ -102,8 +103,7 @@ final class LostArtifacts implements Disturber {
         Supplier<Optional<String>> failedTask = () -> job.running.allocations().stream()
                 .filter(one -> group.has(one) && one.createIndex() > known)
                 .flatMap(one -> one.taskStates().entrySet().stream())
-                .filter(task -> task.getValue().events().stream()
-                        .anyMatch(event -> event.type().equals("Failed Artifact Download")))
+                .filter(task -> task.getValue().events().stream().anyMatch(EventType.FAILED_DOWNLOAD::matches))
                 .map(Map.Entry::getKey)
                 .findFirst();
         try {

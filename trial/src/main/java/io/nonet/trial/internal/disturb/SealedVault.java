@@ -2,9 +2,8 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.SealFault;
 import io.nonet.client.nomad.Allocation;
-import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.vault.VaultLogin;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Phrases;
@@ -54,7 +53,7 @@ final class SealedVault {
                 .filter(one -> !old.contains(one.id()))
                 .flatMap(one -> one.taskStates().values().stream())
                 .flatMap(state -> state.events().stream())
-                .anyMatch(VaultLogin::hasFailed);
+                .anyMatch(EventType.NO_VAULT_TOKEN::matches);
     }
 
     /** A new allocation with a task that has got as far as its token, and has not started. */
@@ -66,10 +65,7 @@ final class SealedVault {
                         .flatMap(group -> group.block().tasks().stream())
                         .filter(TaskBlock::usesVault)
                         .flatMap(task -> Stream.ofNullable(one.taskStates().get(task.name())))
-                        .map(state -> state.events().stream()
-                                .map(TaskState.Event::type)
-                                .toList())
-                        .anyMatch(events -> events.contains("Task Setup") && !events.contains("Started")))
+                        .anyMatch(state -> EventType.TASK_SETUP.isIn(state) && !EventType.STARTED.isIn(state)))
                 .findFirst();
     }
 }

@@ -63,7 +63,7 @@ enum Improvement {
         }
         return result.findings().stream()
                 .map(FindingType::gravityOf)
-                .reduce(Gravity.PASSING, BinaryOperator.minBy(Comparator.naturalOrder()));
+                .reduce(Gravity.TEMPORARY, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     static boolean isGraver(JobTried one, JobTried other) {

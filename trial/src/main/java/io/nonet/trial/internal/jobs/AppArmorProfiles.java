@@ -7,6 +7,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.Resources;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
@@ -28,9 +29,6 @@ public final class AppArmorProfiles {
 
     /** For the old task to stop, and for an entrypoint to reach its program. The clients have the images by now. */
     private static final Duration TO_FAIL_AGAIN = Duration.ofSeconds(30);
-
-    /** Nomad's events for a task that has ended and should not have. */
-    private static final Set<String> FAILURES = Set.of("Restarting", "Not Restarting");
 
     private final Cluster cluster;
     private final Story story;
@@ -129,8 +127,7 @@ public final class AppArmorProfiles {
 
     private static boolean hasFailed(Allocation allocation) {
         return allocation.taskStates().values().stream()
-                .anyMatch(task ->
-                        task.failed() || task.events().stream().anyMatch(event -> FAILURES.contains(event.type())));
+                .anyMatch(task -> task.failed() || EventType.RESTART_DECISION.isIn(task));
     }
 
     /** A process that still runs may be why a check fails, but not why a task has ended. */

@@ -3,7 +3,7 @@ package io.nonet.trial.internal.jobs;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
-import io.nonet.jobs.internal.model.TaskLives;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.trial.internal.round.Phrases;
@@ -98,8 +98,9 @@ public final class Outlook {
         // A check of the group restarts all its tasks at once.
         boolean wasKilled = false;
         for (TaskState task : allocation.taskStates().values()) {
-            wasKilled |= own.kills.addAll(
-                    task.events().stream().filter(TaskLives::isRestartByCheck).toList());
+            wasKilled |= own.kills.addAll(task.events().stream()
+                    .filter(EventType.CHECK_RESTART::matches)
+                    .toList());
         }
         own.ownKills += wasKilled && !mayWait ? 1 : 0;
         if (timeline.since(own.asked).compareTo(BETWEEN_QUESTIONS) >= 0) {
@@ -137,7 +138,7 @@ public final class Outlook {
             return Optional.of("was restarted " + MOST_KILLS + " times by its check_restart, and never got healthy");
         }
         for (Map.Entry<String, TaskState> task : new TreeMap<>(allocation.taskStates()).entrySet()) {
-            Duration delay = TaskLives.restartDelay(task.getValue()).orElse(Duration.ZERO);
+            Duration delay = EventType.restartDelay(task.getValue()).orElse(Duration.ZERO);
             if (delay.compareTo(limit) > 0) {
                 return Optional.of(
                         "waits for task " + task.getKey() + ", which Nomad restarts only in " + Phrases.time(delay));

@@ -2,14 +2,15 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.junit.Story;
+import io.nonet.trial.internal.facts.DataFiles;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.Disk.File;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.verdict.DataFiles;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -100,7 +101,7 @@ final class Stops {
         return jobs.of(group).running.nomad().allocations().read(instance.id()).filter(Allocation::isEnded).stream()
                 .flatMap(ended -> ended.taskStates().entrySet().stream())
                 .flatMap(task -> task.getValue().events().stream()
-                        .filter(event -> event.type().equals("Killing"))
+                        .filter(EventType.KILLING::matches)
                         .flatMap(event -> Stream.ofNullable(event.time()))
                         .map(time -> time.plus(group.shutdownDelay(task.getKey()))))
                 .min(Comparator.naturalOrder());

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocations.Output;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +89,7 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
 
     /** Whether the task exited with code 0 and was not killed. */
     public boolean exitedGracefully() {
-        Map<String, String> end = lastDetails("Terminated");
+        Map<String, String> end = lastExit().map(Event::details).orElse(Map.of());
         return "0".equals(end.get("exit_code")) && "0".equals(end.get("signal"));
     }
 
@@ -107,7 +108,7 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
     /** When Nomad told the task to stop, after the group's {@code shutdown_delay}; empty if it did not. */
     public Optional<Instant> stopRequestedAt() {
         return state.events().stream()
-                .filter(event -> event.type().equals("Killing"))
+                .filter(EventType.KILLING::matches)
                 .findFirst()
                 .map(Event::time);
     }
@@ -115,6 +116,10 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
     /** The types of the task's events, the oldest first. */
     public List<String> events() {
         return state.events().stream().map(Event::type).toList();
+    }
+
+    public Optional<Event> lastExit() {
+        return EventType.EXIT.lastIn(state);
     }
 
     public Optional<Event> lastEvent(String type) {
@@ -130,7 +135,7 @@ public record Task(NomadClient nomad, Allocation allocation, String name, TaskSt
 
     /** The last exit code; empty if the task never ended. */
     public String exitCode() {
-        return lastDetails("Terminated").getOrDefault("exit_code", "");
+        return lastExit().map(Event::details).orElse(Map.of()).getOrDefault("exit_code", "");
     }
 
     @Override

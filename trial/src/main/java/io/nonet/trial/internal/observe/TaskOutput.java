@@ -2,9 +2,11 @@ package io.nonet.trial.internal.observe;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocations.Output;
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.trial.internal.facts.TaskEvent;
+import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.verdict.TaskEvents;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,13 +19,13 @@ public final class TaskOutput {
 
     /** The last lines of the first task that has ended by itself, without secrets; none if there is no such task. */
     public static List<String> ofFirstEnd(RunningJob job, TaskEvents events) {
-        return events.firstEnd()
-                .filter(TaskEvents.Happened::isExit)
+        return events.firstFailure()
+                .filter(end -> end.is(EventType.EXIT))
                 .map(end -> lines(job, end))
                 .orElse(List.of());
     }
 
-    private static List<String> lines(RunningJob job, TaskEvents.Happened end) {
+    private static List<String> lines(RunningJob job, TaskEvent end) {
         try {
             List<String> lines = Stream.of(Output.values())
                     .flatMap(stream -> job.nomad()

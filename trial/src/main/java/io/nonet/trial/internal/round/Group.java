@@ -293,4 +293,29 @@ public record Group(
     public String toString() {
         return "group " + name();
     }
+
+    public Stream<TaskBlock> mainTasks() {
+        return block.tasks().stream().filter(TaskBlock::isMain);
+    }
+
+    public boolean hasCanary() {
+        return block.update().canary().orElse(0) > 0;
+    }
+
+    /** Whether its block shows that it keeps data, or that only one of it may run. */
+    public boolean keepsDataOrWorksAlone() {
+        return block.disk().moves()
+                || Stream.of(block.disconnect().block(), block.disconnect().older())
+                        .anyMatch(settings -> !settings.stopAfter().isZero() || !settings.replaces())
+                || block.mostInstances().equals(Optional.of(1))
+                || block.volumes().stream().anyMatch(volume -> !volume.isReadOnly())
+                || block.tasks().stream()
+                        .flatMap(task -> task.mounts().stream())
+                        .anyMatch(Group::isForData);
+    }
+
+    /** Whether a mount of the driver {@code docker} can be written to, and is no file of the allocation such as a template's. */
+    private static boolean isForData(TaskBlock.Mount mount) {
+        return !mount.isReadOnly() && !mount.source().matches("(\\./)?(local|secrets)\\b.*");
+    }
 }

@@ -4,6 +4,8 @@ import io.nonet.client.nomad.Allocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What happened to one group in a round.
@@ -52,5 +54,13 @@ public record GroupRecord(
     GroupRecord with(DiskRecord others) {
         return new GroupRecord(
                 group, pinnedTo, wasSpared, before, seen, after, hasHealthy, down, copies, output, others);
+    }
+
+    public boolean stillRuns(Allocation old) {
+        return after.stream().anyMatch(one -> one.id().equals(old.id()));
+    }
+
+    public static Set<String> clients(List<Allocation> allocations) {
+        return allocations.stream().map(Allocation::nodeName).collect(Collectors.toSet());
     }
 }

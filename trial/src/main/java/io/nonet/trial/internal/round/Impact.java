@@ -1,8 +1,6 @@
 package io.nonet.trial.internal.round;
 
-import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,23 +21,5 @@ public record Impact(Kind kind, Set<Trait> traits) {
     /** Whether Nomad itself stops instances, and so can move their disks. */
     public boolean stopsInstances() {
         return has(Trait.DRAINS) || has(Trait.UPDATES);
-    }
-
-    /**
-     * Which requests may fail, and why, in a few words.
-     *
-     * @param hasSingle whether the requests go to a single instance, or to a service that needs one
-     */
-    public String mayFail(boolean hasSingle, Limits limits) {
-        boolean acceptsOutage = hasSingle && limits.maxOutage().isPresent();
-        if (kind != Kind.OUTAGE && limits.maxOutage().equals(Optional.of(Duration.ZERO))) {
-            return "none (--max-outage)";
-        }
-        return switch (kind) {
-            case CRASH -> "some (crash)";
-            case OUTAGE -> "all (outage)";
-            case GRACEFUL, INDIRECT ->
-                acceptsOutage ? "some (--max-outage)" : limits.retries() ? "some (--retry)" : "none (no crash)";
-        };
     }
 }

@@ -44,6 +44,10 @@ public record JobRecord(
         return groups.stream().anyMatch(seen -> seen.group().isBatch());
     }
 
+    public boolean lackedAnArtifact() {
+        return sightings.stream().anyMatch(Sighting.NoArtifact.class::isInstance);
+    }
+
     public Group group(String name) {
         return groups.stream()
                 .map(GroupRecord::group)

@@ -61,6 +61,15 @@ public record Limits(
         return maxOutage.orElse(Collections.max(List.of(acceptableOutage(), slowestRequest.plus(FOR_A_BUSY_MACHINE))));
     }
 
+    public boolean isTooLong(Duration outage) {
+        return outage.compareTo(acceptableOutage()) > 0;
+    }
+
+    /** For an outage that has no limit unless the user gave one. */
+    public boolean exceedsMaxOutage(Duration outage) {
+        return maxOutage.isPresent() && isTooLong(outage);
+    }
+
     /** The end of a sentence about an outage that was too long. */
     public String tooLong() {
         return maxOutage

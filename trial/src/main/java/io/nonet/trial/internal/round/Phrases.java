@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 /** Numbers and names in the sentences of a result. */
 public final class Phrases {
     private static final int MOST_LISTED = 3;
+    private static final int LONGEST_QUOTE = 200;
 
     private Phrases() {}
 
@@ -35,6 +36,15 @@ public final class Phrases {
 
     public static String shortened(String text, int length) {
         return text.length() <= length ? text : text.substring(0, length) + "…";
+    }
+
+    /** The beginning of what a program has said. */
+    public static String quote(String text) {
+        return shortened(text, LONGEST_QUOTE);
+    }
+
+    public static String sentence(String words) {
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 
     /** Such as {@code job web: failed}. */

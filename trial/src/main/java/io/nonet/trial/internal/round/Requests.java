@@ -1,11 +1,8 @@
 package io.nonet.trial.internal.round;
 
 import io.nonet.jobs.internal.relay.Relay;
-import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.workload.Answered;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -35,6 +31,9 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
 
     /** A service that needs this long for an answer is slow: a stop may cut its requests off. */
     public static final Duration SLOW = Duration.ofMillis(500);
+
+    /** A request that began later says nothing about a retry. */
+    private static final Duration AT_ONCE = Duration.ofMillis(500);
 
     /** If every fourth request fails, so many succeed in a row once in 100,000 times. */
     private static final int ENOUGH = 40;
@@ -167,31 +166,29 @@ public record Requests(ServiceProbe probe, List<Answered> all, long from, long t
         return failed().isEmpty() ? Duration.ZERO : silence();
     }
 
+    public boolean wasDownTooLong(Limits limits) {
+        Duration slowest =
+                all.stream().map(Answered::latency).max(Duration::compareTo).orElse(Duration.ZERO);
+        return outage().compareTo(limits.acceptableSilence(slowest)) > 0;
+    }
+
     /**
-     * Whether the service survived.
-     *
-     * @param instances how many the service has
-     * @param isExcused whether a request failed while a single instance was down that the service needs, as the user accepts
+     * Whether a retry would have succeeded. The next request to another instance stands for it, which is the same call a moment later. A
+     * caller that has waited for its whole time limit has failed anyway.
      */
-    public List<Finding> judge(Kind kind, int instances, Limits limits, Predicate<Answered> isExcused) {
-        List<Finding> findings = new ArrayList<>();
-        List<Answered> failed = failed();
-        boolean mayFail =
-                kind == Kind.CRASH || (instances == 1 && limits.maxOutage().isPresent());
-        if (!mayFail && !failed.stream().allMatch(isExcused)) {
-            findings.add(FindingType.FAILED_REQUESTS.finding("%s: %d of %d requests failed, the first %s"
-                    .formatted(probe, failed.size(), all.size(), words(failed.get(0)))));
-        }
-        Duration outage = outage();
-        Duration slowest = all.stream()
-                .map(Answered::latency)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
-        if (outage.compareTo(limits.acceptableSilence(slowest)) > 0) {
-            findings.add(FindingType.OUTAGE.finding(
-                    probe + ": no request got an answer for " + Phrases.seconds(outage) + limits.tooLong(), outage));
-        }
-        return findings;
+    public boolean retryHides(Answered failed) {
+        long end = end(failed);
+        return !hasTimedOut(failed)
+                && !foundNoInstance(failed)
+                && all.stream()
+                        .dropWhile(next -> next.startNanos() < end)
+                        .takeWhile(next -> next.startNanos() <= end + AT_ONCE.toNanos())
+                        .filter(next -> !next.equals(failed))
+                        .filter(next ->
+                                probe.through().isPresent() || !next.target().equals(failed.target()))
+                        .findFirst()
+                        .filter(next -> !next.isFailure())
+                        .isPresent();
     }
 
     /**

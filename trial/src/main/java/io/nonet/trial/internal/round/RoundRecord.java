@@ -64,6 +64,11 @@ public record RoundRecord(
             return requests.probe();
         }
 
+        /** Whether it goes to a store, or is meant to change something. */
+        public boolean showsState() {
+            return probe().asksForChanges() || writes.isPresent() || noWrites.isPresent();
+        }
+
         /** Whether records were read back, and each instance had them all. */
         public boolean hasAllRecords() {
             return writes.flatMap(Writes::areAllThere).orElse(false);
@@ -84,6 +89,17 @@ public record RoundRecord(
     /** Those of all jobs. */
     public List<GroupRecord> groups() {
         return jobs.stream().flatMap(job -> job.groups().stream()).toList();
+    }
+
+    public boolean answersAgain() {
+        return traffic.stream().allMatch(some -> some.stillFailing().isEmpty());
+    }
+
+    /** Whether one of these groups looks up another, itself or through any number of others. */
+    public boolean needs(List<Group> groups, Group needed) {
+        return groups.stream()
+                .flatMap(group -> Reach.from(group, members().all(), Group::looksUp).stream())
+                .anyMatch(between -> between.looksUp(needed));
     }
 
     public Members members() {

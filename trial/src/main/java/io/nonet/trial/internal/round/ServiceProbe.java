@@ -372,4 +372,8 @@ public record ServiceProbe(
         return call + (isRequest() ? " of" : " to") + " service " + service()
                 + (hasSidecar() ? " through the mesh" : "");
     }
+
+    public boolean speaks(Protocol protocol) {
+        return call.protocol() == protocol;
+    }
 }

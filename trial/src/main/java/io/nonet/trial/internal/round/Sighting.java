@@ -57,7 +57,14 @@ public sealed interface Sighting {
      *
      * @param service the only one that the user asks about; empty for all
      */
-    record Replaced(List<Group> groups, Optional<String> service) implements Sighting {}
+    record Replaced(List<Group> groups, Optional<String> service) implements Sighting {
+        /** The groups that the user asks about. */
+        public List<Group> chosen() {
+            return groups.stream()
+                    .filter(group -> service.stream().allMatch(group::provides))
+                    .toList();
+        }
+    }
 
     /** Nonet has shortened timers of the clients. */
     record Shortened(String words) implements Sighting {}

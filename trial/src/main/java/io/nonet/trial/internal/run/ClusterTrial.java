@@ -32,7 +32,7 @@ final class ClusterTrial {
     private final Story story;
     private final ResultLog log;
 
-    private final Mishaps mishaps;
+    private final ClusterErrors errors;
     private final JobsUnderLoad load;
 
     private Substitutes substitutes = Substitutes.NONE;
@@ -55,8 +55,8 @@ final class ClusterTrial {
         this.cluster = place.start();
         this.log = new ResultLog(request, agenda, place, cluster.topology(), mayPutOff, recorder);
         this.story = new Story(cluster.timeline());
-        this.mishaps = new Mishaps(cluster);
-        this.load = new JobsUnderLoad(request, agenda, place, cluster, log, mishaps);
+        this.errors = new ClusterErrors(cluster);
+        this.load = new JobsUnderLoad(request, agenda, place, cluster, log, errors);
     }
 
     Substitutes substitutes() {
@@ -116,8 +116,8 @@ final class ClusterTrial {
             if (!agenda.has(place::takes) && !request.onlyStarts()) {
                 return Optional.empty();
             }
-            mishaps.missingServices.addAll(jobs.missingServices(jobs.groups()));
-            mishaps.missingServices.forEach(story::warn);
+            errors.missingServices.addAll(jobs.missingServices(jobs.groups()));
+            errors.missingServices.forEach(story::warn);
             Optional<Ending> ending;
             RepeatedWork changes = new NomadChanges(cluster).watch();
             try {
@@ -133,13 +133,13 @@ final class ClusterTrial {
                 ending.filter(end -> end.verdict() == Verdict.FAILED)
                         .ifPresent(end -> new AppArmorProfiles(cluster).requireNoneToBlame(jobs, end.reason()));
             } catch (RuntimeException | AssertionError e) {
-                ending = Optional.of(mishaps.notTheJobsFault(e));
+                ending = Optional.of(errors.notTheJobsFault(e));
             } finally {
                 CleanUp.run(story, "stop watching the allocations", changes::close);
             }
             return log.afterControl(jobs, ending);
         } catch (RuntimeException | AssertionError e) {
-            return Optional.of(mishaps.notTheJobsFault(e));
+            return Optional.of(errors.notTheJobsFault(e));
         } finally {
             log.end();
         }

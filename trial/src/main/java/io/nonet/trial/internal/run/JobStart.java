@@ -6,6 +6,8 @@ import io.nonet.cluster.MachineException;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.trial.internal.facts.TaskEvents;
+import io.nonet.trial.internal.facts.TroubledTime;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.observe.ClusterWatch;
@@ -14,9 +16,7 @@ import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Troubles;
-import io.nonet.trial.internal.verdict.Causes;
-import io.nonet.trial.internal.verdict.TaskEvents;
-import io.nonet.trial.internal.verdict.TroubledTime;
+import io.nonet.trial.internal.rules.WithoutRound;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ final class JobStart implements AutoCloseable {
                 List<AllocationHealth> own = health.stream()
                         .filter(one -> group.has(one.allocation()))
                         .toList();
-                TaskEvents seen = new TaskEvents(
+                TaskEvents seen = TaskEvents.since(
                         group,
                         List.of(),
                         own.stream().map(AllocationHealth::allocation).toList());
@@ -105,7 +105,7 @@ final class JobStart implements AutoCloseable {
                 if (!own.isEmpty() && own.stream().noneMatch(AllocationHealth::isHealthy)) {
                     down.add(group);
                 }
-                lines.addAll(Causes.ofStart(group, seen, TaskOutput.ofFirstEnd(job.running, seen), problem));
+                lines.addAll(WithoutRound.causes(seen, TaskOutput.ofFirstEnd(job.running, seen), problem));
             }
         }
         Instant zero = timeline.instant().minusNanos(timeline.nanos());

@@ -37,19 +37,24 @@ final class JobsUnderLoad {
     private final TrialCluster place;
     private final Cluster cluster;
     private final ResultLog log;
-    private final Mishaps mishaps;
+    private final ClusterErrors errors;
     private final Story story;
     private final Waits waits;
     private boolean hadTrouble;
 
     JobsUnderLoad(
-            TrialRequest request, Agenda agenda, TrialCluster place, Cluster cluster, ResultLog log, Mishaps mishaps) {
+            TrialRequest request,
+            Agenda agenda,
+            TrialCluster place,
+            Cluster cluster,
+            ResultLog log,
+            ClusterErrors errors) {
         this.request = request;
         this.agenda = agenda;
         this.place = place;
         this.cluster = cluster;
         this.log = log;
-        this.mishaps = mishaps;
+        this.errors = errors;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
     }
@@ -64,7 +69,7 @@ final class JobsUnderLoad {
         // Now, so that the heartbeats during the start count.
         Heartbeats heartbeats = new Heartbeats(cluster, story);
         Optional<Ending> failedStart = start(jobs, request.onlyStarts() ? List.of() : chosen);
-        mishaps.requireCompleteAnswers();
+        errors.requireCompleteAnswers();
         if (failedStart.isPresent()) {
             return failedStart;
         }
@@ -127,7 +132,7 @@ final class JobsUnderLoad {
                 }
             });
             clients.keepConnections();
-            disturb.accept(new Rounds(request, setup, place, log, mishaps));
+            disturb.accept(new Rounds(request, setup, place, log, errors));
         } finally {
             CleanUp.run(story, "stop the requests", clients::close);
         }
@@ -140,13 +145,13 @@ final class JobsUnderLoad {
             String reason = failure.excuse()
                     .map(words -> Findings.excuse(words, failure.problem()))
                     .orElse(failure.problem());
-            String whole = mishaps.withMissingServices(reason)
+            String whole = errors.withMissingServices(reason)
                     + new Mesh(cluster, jobs)
                             .denied().stream().map("\n"::concat).collect(Collectors.joining());
             if (hadTrouble) {
                 return new Ending(Verdict.INCONCLUSIVE, whole);
             }
-            return mishaps.missingServices.isEmpty()
+            return errors.missingServices.isEmpty()
                     ? new Ending(Verdict.FAILED, whole)
                     : new Ending(Verdict.INCONCLUSIVE, whole, FindingType.MISSING_SERVICE);
         });

@@ -11,6 +11,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.facts.Tolerance;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
@@ -125,9 +126,10 @@ final class ResultLog {
         if (mayPutOff && ending.verdict() != Verdict.UNSUPPORTED) {
             putOff(disturbance, ending.reason());
         } else {
-            add(List.of(disturbance), forAll(jobs, disturbance, ending, List.of()), any -> Disturber.of(disturbance)
-                    .impact()
-                    .mayFail(false, request.limits()));
+            add(
+                    List.of(disturbance),
+                    forAll(jobs, disturbance, ending, List.of()),
+                    any -> Tolerance.words(Disturber.of(disturbance).impact(), request.limits(), List.of()));
         }
     }
 

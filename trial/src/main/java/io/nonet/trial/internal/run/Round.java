@@ -9,6 +9,9 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.Stage;
+import io.nonet.trial.internal.facts.DataLoss;
+import io.nonet.trial.internal.facts.TaskEvents;
+import io.nonet.trial.internal.facts.Tolerance;
 import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
@@ -32,10 +35,7 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
-import io.nonet.trial.internal.verdict.CheckJudge;
-import io.nonet.trial.internal.verdict.DataLoss;
-import io.nonet.trial.internal.verdict.RoundJudge;
-import io.nonet.trial.internal.verdict.TaskEvents;
+import io.nonet.trial.internal.verdict.Recovery;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -248,7 +248,7 @@ final class Round {
                     healthy.stream().anyMatch(group::has),
                     watch.down.of(group),
                     watch.copies(group),
-                    TaskOutput.ofFirstEnd(job.running, new TaskEvents(group, own, seen)),
+                    TaskOutput.ofFirstEnd(job.running, TaskEvents.since(group, own, seen)),
                     disks(group)));
         }
         return groups;
@@ -260,7 +260,7 @@ final class Round {
      */
     Optional<RoundRecord> withStops(RoundRecord record) {
         boolean hasStopped = false;
-        for (Group group : RoundJudge.advisedASecond(record)) {
+        for (Group group : Recovery.advisedASecond(record)) {
             hasStopped |= setup.disks().causeStop(group);
         }
         return hasStopped ? Optional.of(record.withDisks(this::disks)) : Optional.empty();
@@ -323,7 +323,7 @@ final class Round {
                 .max()
                 .orElse(1);
         boolean mayStillFail =
-                impact.kind() != Kind.OUTAGE && CheckJudge.mayFail(impact, setup.limits(), jobs.groups());
+                impact.kind() != Kind.OUTAGE && Tolerance.checkMayFail(impact, setup.limits(), jobs.groups());
         return check.after(times, setup.limits().maxOutage().filter(any -> mayStillFail));
     }
 

@@ -20,6 +20,7 @@ import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.verdict.Recovery;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class Rounds {
     private final Setup setup;
     private final TrialCluster place;
     private final ResultLog log;
-    private final Mishaps mishaps;
+    private final ClusterErrors errors;
     private final Cluster cluster;
     private final TrialJobs jobs;
     private final Story story;
@@ -48,12 +49,12 @@ final class Rounds {
     /** Whether the jobs can take the next disturbance as they are. */
     private boolean areBack = true;
 
-    Rounds(TrialRequest request, Setup setup, TrialCluster place, ResultLog log, Mishaps mishaps) {
+    Rounds(TrialRequest request, Setup setup, TrialCluster place, ResultLog log, ClusterErrors errors) {
         this.request = request;
         this.setup = setup;
         this.place = place;
         this.log = log;
-        this.mishaps = mishaps;
+        this.errors = errors;
         this.cluster = setup.cluster();
         this.jobs = setup.jobs();
         this.story = new Story(cluster.timeline());
@@ -70,7 +71,7 @@ final class Rounds {
             for (Optional<Disturbance> next = agenda.next(place::takes);
                     next.isPresent();
                     next = agenda.next(place::takes)) {
-                mishaps.requireCompleteAnswers();
+                errors.requireCompleteAnswers();
                 List<Disturbance> round = new ArrayList<>(List.of(next.get()));
                 if (agenda.together.contains(next.get())) {
                     agenda.together.stream()
@@ -113,7 +114,7 @@ final class Rounds {
             inVain.accept(new Ending(Verdict.INCONCLUSIVE, "The release before it has shown nothing."));
             return Optional.empty();
         }
-        if (!RoundJudge.areServing(release.get().record())) {
+        if (!Recovery.areServing(release.get().record())) {
             return Optional.of(round(rollback, new VersionSwitch(false, Kind.OUTAGE)));
         }
         // Whatever the release has done wrong, the way back begins where it has ended.
@@ -183,7 +184,7 @@ final class Rounds {
         List<String> reasons = new ArrayList<>();
         Consumer<Ending> inVain = ending -> reasons.add("the shared round shows nothing: " + ending.reason());
         Optional<Played> played = prepare(disturbances, inVain).flatMap(round -> play(round, inVain));
-        played.flatMap(shared -> RoundJudge.whatTouched(shared.record()))
+        played.flatMap(shared -> Recovery.whatTouched(shared.record()))
                 .ifPresent(words -> reasons.add("in the shared round " + words));
         if (reasons.isEmpty()) {
             add(disturbances, played.orElseThrow());
@@ -245,7 +246,7 @@ final class Rounds {
             }
             areBack = false;
             // The jobs had room before, so their files are not wrong.
-            inVain.accept(mishaps.notTheJobsFault(new InconclusiveException(Story.reason(e))));
+            inVain.accept(errors.notTheJobsFault(new InconclusiveException(Story.reason(e))));
             return Optional.empty();
         }
     }
@@ -266,13 +267,13 @@ final class Rounds {
             RoundRecord played = round.run();
             Optional<RoundRecord> withStops = round.withStops(played);
             RoundRecord record = withStops.orElse(played);
-            mishaps.requireCompleteAnswers();
+            errors.requireCompleteAnswers();
             cluster.timeline().record(RoundJson.write(record, cluster.timeline().redaction()));
-            areBack = RoundJudge.areBack(record) && withStops.isEmpty();
+            areBack = Recovery.areBack(record) && withStops.isEmpty();
             return Optional.of(new Played(record, RoundJudge.verdicts(record)));
         } catch (RuntimeException | AssertionError e) {
             areBack = false;
-            inVain.accept(mishaps.notTheJobsFault(e));
+            inVain.accept(errors.notTheJobsFault(e));
             return Optional.empty();
         }
     }

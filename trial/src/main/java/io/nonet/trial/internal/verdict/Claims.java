@@ -1,23 +1,17 @@
 package io.nonet.trial.internal.verdict;
 
-import static java.util.Objects.requireNonNull;
-
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.observe.Observation.JobTried.Claim;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Findings;
-import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.GroupRecord;
-import io.nonet.trial.internal.round.JobRecord;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundRecord;
-import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
-import java.util.LinkedHashMap;
+import io.nonet.trial.internal.rules.Report;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,9 +21,9 @@ import java.util.stream.Stream;
  * Says what a round shows of one job: that it answers, keeps its data, and does its work. Each needs evidence of its own. A job makes a
  * claim only if it has a service, may have state, or has work that no request shows.
  *
- * @param findings all of the job's, after the ruling
+ * @param findings all of the job's, after the excuses
  */
-record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
+record Claims(RoundRecord round, JobFacts job, List<Finding> findings) {
     private static final FindingType[] OF_ANSWERS = {
         FindingType.FAILED_REQUESTS,
         FindingType.OUTAGE,
@@ -44,8 +38,20 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
         FindingType.REMOVED_SERVICE
     };
 
-    List<Claim> all() {
-        if (job.isBatch()) {
+    /** A round whose failures were excused shows nothing, and a stand-in shows nothing of the job's program. */
+    static List<Claim> of(JobFacts job, Report report) {
+        if (job.record.substitutes().standIns()) {
+            return List.of();
+        }
+        String excuse = "In " + job.round.record.disturbance() + " the job may not be to blame.";
+        List<Claim> claims = new Claims(job.round.record, job, report.findings()).all();
+        return claims.stream()
+                .map(claim -> report.isExcused() ? new Claim(claim.id(), Claim.NOT_SHOWN, excuse) : claim)
+                .toList();
+    }
+
+    private List<Claim> all() {
+        if (job.record.isBatch()) {
             return List.of(failed(Claim.DOES_WORK, any -> true).orElseGet(this::finishedItsRuns));
         }
         return Stream.of(answers(), keepsData(), doesWork())
@@ -66,50 +72,36 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
     }
 
     private Optional<Claim> answers() {
-        List<String> services = groups().flatMap(group -> group.services().stream())
-                .filter(service -> !round.members().isAddress(service))
-                .map(ServiceBlock::name)
+        List<String> services = job.groups.stream()
+                .flatMap(group -> group.serviceNames.stream())
                 .distinct()
                 .toList();
         if (services.isEmpty()) {
             return Optional.empty();
         }
-        List<ServiceProbe> answered = groups().flatMap(group -> round.trafficOf(group).stream())
-                .map(Traffic::probe)
-                .filter(probe -> probe.call().protocol() != ServiceProbe.Protocol.TCP)
+        List<String> answered = job.groups.stream()
+                .flatMap(group -> group.probes().stream())
+                .filter(probe -> !probe.speaks(ServiceProbe.Protocol.TCP))
                 .distinct()
+                .map(ServiceProbe::toString)
                 .toList();
-        return Optional.of(failed(Claim.ANSWERS, finding -> Findings.isAny(finding, OF_ANSWERS))
-                .orElseGet(() -> answered.isEmpty()
-                        ? new Claim(
-                                Claim.ANSWERS,
-                                Claim.NOT_SHOWN,
-                                "No request asked service " + Phrases.some(services)
-                                        + " for an answer. Give it a --request.")
-                        : new Claim(
-                                Claim.ANSWERS,
-                                Claim.SHOWN,
-                                "It answered "
-                                        + Phrases.some(answered.stream()
-                                                .map(ServiceProbe::toString)
-                                                .toList()) + ".")));
+        String unasked = "No request asked service " + Phrases.some(services) + " for an answer. Give it a --request.";
+        Claim otherwise = answered.isEmpty()
+                ? new Claim(Claim.ANSWERS, Claim.NOT_SHOWN, unasked)
+                : new Claim(Claim.ANSWERS, Claim.SHOWN, "It answered " + Phrases.some(answered) + ".");
+        return failed(Claim.ANSWERS, one -> Findings.isAny(one, OF_ANSWERS)).or(() -> Optional.of(otherwise));
     }
 
     private Optional<Claim> keepsData() {
-        Map<Group, Optional<Boolean>> kept = new LinkedHashMap<>();
-        for (GroupRecord seen : job.groups()) {
-            GroupData data = new GroupData(round, seen);
-            if (data.mayHaveState()) {
-                kept.put(seen.group(), data.isKept());
-            }
-        }
+        List<GroupFacts> stateful =
+                job.groups.stream().filter(one -> one.data.mayHaveState()).toList();
         Optional<Claim> lost = failed(Claim.KEEPS_DATA, finding -> FindingType.gravityOf(finding) == Gravity.LOSS);
-        if (lost.isPresent() || kept.isEmpty()) {
+        if (lost.isPresent() || stateful.isEmpty()) {
             return lost;
         }
-        List<String> open = kept.keySet().stream()
-                .filter(group -> !requireNonNull(kept.get(group)).orElse(false))
-                .map(Group::toString)
+        List<String> open = stateful.stream()
+                .filter(one -> !one.data.isKept().orElse(false))
+                .map(one -> one.group.toString())
                 .toList();
         if (!open.isEmpty()) {
             return Optional.of(new Claim(
@@ -137,7 +129,9 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
                                     ? new Claim(Claim.DOES_WORK, Claim.SHOWN, "Your check passed afterwards.")
                                     : new Claim(Claim.DOES_WORK, Claim.NOT_SHOWN, "Your check did not pass.")));
         }
-        return groups().filter(group -> group.services().isEmpty())
+        return job.groups.stream()
+                .map(one -> one.group)
+                .filter(group -> group.services().isEmpty())
                 .findFirst()
                 .map(group -> new Claim(
                         Claim.DOES_WORK,
@@ -150,9 +144,5 @@ record Claims(RoundRecord round, JobRecord job, List<Finding> findings) {
                 .filter(finding -> finding.kind().equals(Finding.FAILURE) && which.test(finding))
                 .findFirst()
                 .map(failure -> new Claim(id, Claim.FAILED, failure.text()));
-    }
-
-    private Stream<Group> groups() {
-        return job.groups().stream().map(GroupRecord::group);
     }
 }

@@ -1,7 +1,8 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.JobRecord;
@@ -21,16 +22,15 @@ record Coverage(List<String> asked, List<String> notChecked) {
 
     private static final String EXIT_CODES = "the exit codes of its runs";
 
-    static Coverage of(RoundRecord round, JobRecord job) {
+    static Coverage of(JobFacts facts) {
+        RoundRecord round = facts.round.record;
+        JobRecord job = facts.record;
         List<Group> groups = job.groups().stream().map(GroupRecord::group).toList();
         boolean hasCheck = round.check().isPresent();
         if (job.isBatch()) {
             return ofBatchJob(round, job, groups);
         }
-        List<ServiceProbe> own = round.traffic().stream()
-                .map(RoundRecord.Traffic::probe)
-                .filter(probe -> groups.stream().anyMatch(probe::reaches))
-                .toList();
+        List<ServiceProbe> own = facts.services.stream().map(one -> one.probe).toList();
         List<String> asked =
                 new ArrayList<>(own.stream().map(ServiceProbe::toString).toList());
         round.traffic().stream()
@@ -38,10 +38,8 @@ record Coverage(List<String> asked, List<String> notChecked) {
                 .forEach(some -> asked.add(
                         "connections that stay open to service " + some.probe().service()));
         List<String> notChecked = new ArrayList<>(job.substitutes().notChecked());
-        groups.stream()
-                .flatMap(group -> group.services().stream())
-                .filter(service -> !round.members().isAddress(service))
-                .map(ServiceBlock::name)
+        facts.groups.stream()
+                .flatMap(group -> group.serviceNames.stream())
                 .distinct()
                 .forEach(service -> {
                     List<ServiceProbe> sent = own.stream()
@@ -49,8 +47,7 @@ record Coverage(List<String> asked, List<String> notChecked) {
                             .toList();
                     if (sent.isEmpty()) {
                         notChecked.add("service " + service + " got no request from Nonet");
-                    } else if (!hasCheck
-                            && sent.stream().allMatch(probe -> probe.call().protocol() == ServiceProbe.Protocol.TCP)) {
+                    } else if (!hasCheck && sent.stream().allMatch(probe -> probe.speaks(ServiceProbe.Protocol.TCP))) {
                         notChecked.add("whether service " + service + " answers anything on its connections");
                     }
                 });
@@ -60,9 +57,9 @@ record Coverage(List<String> asked, List<String> notChecked) {
         } else {
             notChecked.add("whether the job's data is right, and whether its work gets done (--check COMMAND)");
         }
-        for (GroupRecord seen : job.groups()) {
-            seen.disks().notRead().ifPresent(why -> notChecked.add("the files of " + seen.group() + ", " + why));
-            notChecked.addAll(new GroupData(round, seen).files.notChecked(seen.group()));
+        for (GroupFacts one : facts.groups) {
+            one.seen.disks().notRead().ifPresent(why -> notChecked.add("the files of " + one.group + ", " + why));
+            notChecked.addAll(one.data.files.notChecked(one.group));
         }
         groups.stream()
                 .filter(group -> group.block().proxies().stream()

@@ -43,7 +43,6 @@ class RequestsTest {
         assertThat(ids(one, Kind.CRASH, 2, Limits.DEFAULT)).isEmpty();
         assertThat(ids(one, Kind.GRACEFUL, 2, Limits.DEFAULT)).containsExactly("failed-requests");
         assertThat(ids(one, Kind.INDIRECT, 2, Limits.DEFAULT)).containsExactly("failed-requests");
-        assertThat(one.judge(Kind.GRACEFUL, 2, A_MINUTE, request -> true)).isEmpty();
     }
 
     @Test
@@ -79,9 +78,15 @@ class RequestsTest {
     }
 
     private static List<String> ids(Requests requests, Kind kind, int instances, Limits limits) {
-        return requests.judge(kind, instances, limits, request -> false).stream()
-                .map(Finding::id)
-                .toList();
+        return new TestingRound(Impact.of(kind))
+                        .limits(limits)
+                        .group(TestingGroups.ofType("service", instances, ExampleRound.WEB))
+                        .requests(requests)
+                        .verdict()
+                        .findings()
+                        .stream()
+                        .map(Finding::id)
+                        .toList();
     }
 
     private static Requests requests(IntPredicate fails) {

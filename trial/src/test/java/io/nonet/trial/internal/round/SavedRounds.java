@@ -1,7 +1,7 @@
 package io.nonet.trial.internal.round;
 
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Observation.RoundRecorded;
@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -33,7 +34,9 @@ public final class SavedRounds {
     /** With those of the scoreboard, which have several rounds each. */
     public static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(FOLDER.getParent())) {
-            return files.filter(file -> file.toString().endsWith(ENDING)).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(ENDING))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -46,7 +49,8 @@ public final class SavedRounds {
         List<RoundRecord> rounds = new ArrayList<>();
         try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
             for (String line : new String(lines.readAllBytes(), UTF_8).lines().toList()) {
-                rounds.add(RoundJson.read(new RoundRecorded("any", plain.convertValue(plain.readTree(line).path("round"), new TypeReference<>() {}))));
+                rounds.add(RoundJson.read(new RoundRecorded(
+                        "any", plain.convertValue(plain.readTree(line).path("round"), new TypeReference<>() {}))));
             }
         }
         return rounds;

@@ -1,20 +1,14 @@
 package io.nonet.trial.internal.verdict;
 
-import io.nonet.trial.internal.round.SavedRounds;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
-import io.nonet.observe.Observation.RoundRecorded;
 import io.nonet.observe.Verdict;
 import io.nonet.trial.internal.round.JobRecord;
-import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.SavedRounds;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +18,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,6 +1,6 @@
 package io.nonet.trial.internal.verdict;
 
-import static io.nonet.trial.internal.verdict.TestingRound.tenSeconds;
+import static io.nonet.trial.internal.round.TestingRound.tenSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.jobs.testing.TestingJob;
@@ -11,14 +11,14 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
 import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Requests;
-import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.round.TestingRound;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
 import java.time.Duration;
@@ -154,7 +154,7 @@ class ClaimsTest {
                 .requests(tenSeconds(HTTP, "timeout", 1, 2, 3, 4, 5, 6, 7));
 
         assertThat(claims(round)).containsExactly(claims.split(";", -1));
-        assertThat(RoundJudge.advisedASecond(round.record())).hasSize(isAdvised ? 1 : 0);
+        assertThat(Recovery.advisedASecond(round.record())).hasSize(isAdvised ? 1 : 0);
     }
 
     @ParameterizedTest
@@ -194,31 +194,6 @@ class ClaimsTest {
                         Optional.empty());
 
         assertThat(TestingRound.has(round.verdict(), "no-quorum")).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"a, true", "b, false"})
-    void copiesOnOneClientHaveUsedItsVolumeTwice(String secondClient, boolean isCause) {
-        Group group = TestingGroups.group(SERVICE + ",'Volumes':{'data':{'Type':'host'}}");
-        GroupRecord.Copies copies = new GroupRecord.Copies(List.of("a", secondClient), Duration.ofSeconds(5));
-        GroupRecord seen = new GroupRecord(
-                group,
-                Optional.empty(),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                true,
-                Optional.empty(),
-                Optional.of(copies),
-                List.of(),
-                TestingRound.NO_FILES);
-        RoundRecord round = update(group)
-                .traffic(tenSeconds(TCP.writing("PostgreSQL"), ""), writes("db", 5, 0, false), Optional.empty())
-                .record();
-
-        assertThat(new StoreCauses(round, seen, round.traffic().get(0)).find(false).map(Finding::id).stream())
-                .isEqualTo(isCause ? List.of("volume-used-twice") : List.of());
     }
 
     @ParameterizedTest

@@ -1,14 +1,9 @@
 package io.nonet.trial.internal.verdict;
 
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Observation.JobTried;
-import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -18,9 +13,13 @@ import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.SavedRounds;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +37,8 @@ class PinnedVerdictsTest {
         for (RoundRecord round : SavedRounds.readAll(file)) {
             RoundJudge.verdicts(round).forEach(result -> text.append(text(round, result)));
         }
-        Path made = Files.writeString(Files.createDirectories(Path.of("target/results")).resolve(name), text);
+        Path made = Files.writeString(
+                Files.createDirectories(Path.of("target/results")).resolve(name), text);
 
         assertThat(PINNED.resolve(name))
                 .as("if the new result is right, run: cp trial/%s trial/%s", made, PINNED)
@@ -82,13 +82,18 @@ class PinnedVerdictsTest {
         lines.add("requests:" + part("sent", result.requests()) + part("failed", result.failedRequests())
                 + part("silence", result.longestSilence()) + part("back after", result.backAfter()));
         lines.add("may fail: " + RoundJudge.mayFail(round, result));
-        result.findings().forEach(one -> lines.add(one.kind() + " " + one.id() + place(one.location())
-                + part("for", one.duration()) + part("of", one.call()) + ": " + one.text()));
-        result.advice().forEach(one -> lines.add("advice " + one.stanza() + place(one.location()) + ": " + one.why() + "\n" + one.lines()));
+        result.findings()
+                .forEach(one -> lines.add(one.kind() + " " + one.id() + place(one.location())
+                        + part("for", one.duration()) + part("of", one.call()) + ": " + one.text()));
+        result.advice()
+                .forEach(one -> lines.add(
+                        "advice " + one.stanza() + place(one.location()) + ": " + one.why() + "\n" + one.lines()));
         details.asked().forEach(one -> lines.add("asked: " + one));
         details.notChecked().forEach(one -> lines.add("not checked: " + one));
         Stream.of(details.singles(), details.claims()).flatMap(List::stream).forEach(one -> lines.add(one.toString()));
-        return lines.stream().map(line -> line.replaceAll("\n(?=.)", "\n    ") + "\n").collect(Collectors.joining());
+        return lines.stream()
+                .map(line -> line.replaceAll("\n(?=.)", "\n    ") + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String place(Optional<JobTried.Location> location) {

@@ -82,7 +82,7 @@ class RoundJudgeTest {
         "lost-consul-agent.TrialScopeIT.aFaultThatEndsBeforeItsTimeShowsNothing,false"
     })
     void jobsAreUntouchedOnlyIfAFaultHasLastedAndNoTaskNoticedIt(String round, boolean expected) throws IOException {
-        assertThat(RoundJudge.whatTouched(SavedRounds.read(round)).isEmpty()).isEqualTo(expected);
+        assertThat(Recovery.whatTouched(SavedRounds.read(round)).isEmpty()).isEqualTo(expected);
     }
 
     @Test

@@ -1,0 +1,140 @@
+package io.nonet.trial.internal.facts;
+
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.trial.internal.facts.DataLoss.Fate;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.Writes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Whether a group has kept its data: by the records that Nonet wrote to its servers, and for all else by its files. */
+public final class GroupData {
+    /** Without the files of caches, and of servers whose records are all there. */
+    public final DataLoss files;
+
+    /** What it writes when it is told to stop, outside its caches. */
+    public final List<String> atStop;
+
+    /** The paths at which its images declare volumes that the job does not mount. */
+    public final List<String> unnamedVolumes;
+
+    private final RoundRecord round;
+    private final Group group;
+
+    /** That of the services that got records, and are no caches. */
+    public final List<Traffic> written;
+
+    /** What else is known of a group whose files were lost. It may get its data back in a way that files do not show. */
+    public enum Evidence {
+        NONE,
+        CHECK_PASSED,
+        RECORDS_ARE_THERE,
+        HAS_PEERS
+    }
+
+    GroupData(RoundRecord round, GroupRecord seen) {
+        this.round = round;
+        this.group = seen.group();
+        this.written = round.trafficOf(group).stream()
+                .filter(some ->
+                        some.writes().isPresent() && !isCache(some.probe().service()))
+                .toList();
+        DiskRecord disks = seen.disks();
+        Predicate<String> matters = path -> !round.limits().isInCache(path);
+        this.atStop = disks.atStop().stream().filter(matters).toList();
+        this.unnamedVolumes = disks.changes().stream()
+                .flatMap(change -> change.before().stream())
+                .flatMap(disk -> disk.unnamedVolumes().stream())
+                .filter(matters)
+                .distinct()
+                .toList();
+        this.files = DataLoss.of(
+                disks,
+                file -> isCache(file)
+                        || writes().anyMatch(one -> one.task().equals(file.task())
+                                && one.areAllThere().orElse(false)),
+                round.trafficOf(group).stream().anyMatch(some -> some.probe().asksForChanges()));
+    }
+
+    private boolean isCache(String service) {
+        return round.limits().caches().contains(service);
+    }
+
+    /** Whether a file lies in a cache, or is of a service that is one. Unless its task is known, that has all files of its group. */
+    private boolean isCache(Disk.File file) {
+        return round.limits().isInCache(file.path())
+                || group.services().stream()
+                        .filter(service -> isCache(service.name()))
+                        .anyMatch(service ->
+                                taskOf(service).map(file.task()::equals).orElse(true));
+    }
+
+    private Optional<String> taskOf(ServiceBlock service) {
+        return round.trafficOf(group).stream()
+                .filter(some -> some.probe().service().equals(service.name()))
+                .flatMap(some -> some.writes().map(Writes::task).stream())
+                .findFirst()
+                .or(service::task);
+    }
+
+    public Stream<Writes> writes() {
+        return written.stream().flatMap(some -> some.writes().stream());
+    }
+
+    /** Whether storage could be the reason for a loss. It keeps no two instances alike, and a replica gets its records from its primary. */
+    public boolean dependsOnStorage() {
+        return !round.impact().has(Trait.CUTS_PEERS)
+                && (written.isEmpty()
+                        || !written.stream().allMatch(some -> some.probe().speaks(ServiceProbe.Protocol.LOGINS)))
+                && writes().allMatch(one -> one.notEverywhere() == 0);
+    }
+
+    /** Whether anything says that it has state, which is no cache. */
+    public boolean mayHaveState() {
+        boolean isAllCache =
+                !group.services().isEmpty() && group.services().stream().allMatch(service -> isCache(service.name()));
+        return !isAllCache
+                && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
+                        || !unnamedVolumes.isEmpty()
+                        || !atStop.isEmpty()
+                        || round.trafficOf(group).stream()
+                                .filter(some -> !isCache(some.probe().service()))
+                                .anyMatch(Traffic::showsState));
+    }
+
+    /** Empty if it has none, or nobody can tell. */
+    public Optional<Boolean> isKept() {
+        Optional<Boolean> byFiles = files.withData().filter(kept -> kept || evidence(false) == Evidence.NONE);
+        return Stream.concat(writes().map(Writes::areAllThere), Stream.of(byFiles))
+                .flatMap(Optional::stream)
+                .reduce(Boolean::logicalAnd)
+                .filter(kept -> !kept || writes().allMatch(one -> one.notRead().isEmpty()));
+    }
+
+    /** What may outrank its files. Nothing outranks a lost record. */
+    public Evidence evidence(boolean checkPassed) {
+        if (writes().anyMatch(one -> one.lost() + one.notEverywhere() > 0)) {
+            return Evidence.NONE;
+        }
+        if (checkPassed) {
+            return Evidence.CHECK_PASSED;
+        }
+        // Records say nothing of what the user's other requests have written.
+        List<Traffic> ofUser = round.trafficOf(group).stream()
+                .filter(some -> some.probe().asksForChanges())
+                .toList();
+        if (!ofUser.isEmpty() && ofUser.stream().allMatch(Traffic::hasAllRecords)) {
+            return Evidence.RECORDS_ARE_THERE;
+        }
+        return round.members().hasPeers(group) ? Evidence.HAS_PEERS : Evidence.NONE;
+    }
+}

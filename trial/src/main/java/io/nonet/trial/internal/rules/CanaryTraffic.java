@@ -1,0 +1,26 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.CANARY_UNUSED;
+import static io.nonet.observe.internal.FindingType.CANARY_USED;
+
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.CanaryRequests;
+
+/** Tells whether canaries got requests before their promotion. */
+final class CanaryTraffic implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (facts.sighting() instanceof CanaryRequests seen) {
+            Group group = facts.group(seen.group());
+            String way = seen.through()
+                    .map(balancer -> " through " + balancer.label())
+                    .orElse(" from callers that ask any healthy instance");
+            String text = "Before any promotion, the "
+                    + (seen.canaries() == 1 ? "canary" : seen.canaries() + " canaries") + " of " + group + " got "
+                    + (seen.requests() == 0 ? "no request" : Phrases.count(seen.requests(), "request")) + way + ".";
+            report.add(seen.requests() == 0 ? CANARY_UNUSED : CANARY_USED, group.origin(), text);
+        }
+    }
+}

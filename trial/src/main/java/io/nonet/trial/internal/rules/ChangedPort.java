@@ -1,0 +1,34 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.CHANGED_PORT;
+import static io.nonet.trial.internal.round.Trait.GOES_BACK;
+
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Sighting.Replaced;
+import java.util.List;
+
+/** After a release, no job has a static port any more. Nonet's requests follow a service to any port, but other callers do not. */
+final class ChangedPort implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (facts.sighting() instanceof Replaced old && !facts.job().impact.has(GOES_BACK)) {
+            List<PortBlock> kept = staticPorts(facts.round().members().all());
+            for (PortBlock port : staticPorts(old.chosen())) {
+                if (kept.stream().noneMatch(other -> other.number() == port.number())) {
+                    String text = "The new version no longer has the static port " + port.number() + " (" + port.label()
+                            + "). Callers that know that number lose the service; keep the port until they have moved.";
+                    report.add(CHANGED_PORT, text);
+                }
+            }
+        }
+    }
+
+    private static List<PortBlock> staticPorts(List<Group> groups) {
+        return groups.stream()
+                .flatMap(group -> group.block().ports().stream())
+                .filter(PortBlock::isStatic)
+                .toList();
+    }
+}

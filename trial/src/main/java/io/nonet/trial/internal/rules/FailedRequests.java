@@ -1,0 +1,23 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.FAILED_REQUESTS;
+
+import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.round.Requests;
+
+/** Requests have failed that must not. */
+final class FailedRequests implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        if (service.hasFailedTooOften) {
+            add(service.requests, report);
+            report.supersedes(UnreadyInstance.class);
+        }
+    }
+
+    static void add(Requests requests, Report report) {
+        String counts = requests.failed().size() + " of " + requests.all().size();
+        String first = Requests.words(requests.failed().get(0));
+        report.add(FAILED_REQUESTS, requests.probe() + ": " + counts + " requests failed, the first " + first);
+    }
+}

@@ -1,0 +1,60 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.HANGS;
+import static io.nonet.observe.internal.FindingType.RESTARTS;
+import static io.nonet.observe.internal.FindingType.UNWATCHED_TASK;
+
+import io.nonet.trial.internal.advice.RestartAdvice;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import java.time.Duration;
+
+/** Nomad must restart a task that hangs. What was too long to wait for is computed. */
+final class Hang implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (!(facts.sighting() instanceof Hung seen)) {
+            return;
+        }
+        Group group = facts.group(seen.group());
+        String hung = "hung for " + Phrases.seconds(seen.time());
+        if (seen.wasRestarted()) {
+            report.add(RESTARTS, group.origin(), "Nomad ended " + seen.task() + " after it had " + hung + ".");
+        } else if (seen.computed().isPresent()) {
+            Duration time = seen.computed().get();
+            String text = "Computed, not waited for: once its grace is over, the check_restart of " + group
+                    + " restarts a task that hangs after " + Phrases.time(time);
+            if (facts.round().isSingle(group) && facts.job().limits.isTooLong(time)) {
+                report.add(Findings.at(group.origin(), Outage.of(text, time, facts.job().limits)));
+            } else {
+                report.add(RESTARTS, group.origin(), text + ".");
+            }
+        } else {
+            String text = seen.task() + " " + hung + ", and Nomad did not restart it. It hangs until an operator acts";
+            report.add(HANGS, group.origin(), text);
+            report.add(UNWATCHED_TASK, group.origin(), why(group, seen));
+            if (seen.wasNoticed()) {
+                RestartAdvice.checkRestart(group).forEach(report::advise);
+            }
+        }
+    }
+
+    private static String why(Group group, Hung seen) {
+        if (group.checks().isEmpty()) {
+            return "No service of " + group
+                    + " has a check, so a task that hangs stays listed, and nothing restarts it.";
+        } else if (!seen.wasNoticed()) {
+            return "The checks of " + group
+                    + " passed while its task hung, so callers were still sent there. A check of the type tcp does that, since the kernel takes the connection.";
+        } else if (group.checks().stream()
+                .allMatch(check -> check.timeToRestart().isEmpty())) {
+            return "A check of " + group
+                    + " failed, which only takes the instance off the list. Nomad restarts a task for its check only with a check_restart.";
+        } else {
+            return "A check of " + group + " failed, but not one whose check_restart restarts this task.";
+        }
+    }
+}

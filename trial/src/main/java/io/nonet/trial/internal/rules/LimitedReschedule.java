@@ -1,0 +1,19 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.trial.internal.advice.RestartAdvice;
+import io.nonet.trial.internal.facts.Symptom;
+import io.nonet.trial.internal.facts.Symptoms;
+
+/** The job did not come back, and Nomad replaces its allocations only so often. */
+final class LimitedReschedule implements Rule.OfSettings<Symptoms> {
+    @Override
+    public void check(Symptoms symptoms, Report report) {
+        boolean isUnlimited =
+                symptoms.group().block().reschedule().isUnlimited().orElse(true);
+        if (symptoms.have(Symptom.NOT_RECOVERED) && !isUnlimited) {
+            String why =
+                    "Let Nomad reschedule without a limit. It gave up on a failed allocation and did not replace it.";
+            report.advise(symptoms.group(), "reschedule", why, RestartAdvice.WITHOUT_LIMIT);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
+import static io.nonet.trial.internal.round.Trait.MAKES_UP_VALUES;
+
+import io.nonet.trial.internal.facts.JobFacts;
+
+/** An excuse: a job need not work with a value that Nonet has made up. */
+final class MadeUpValue implements Rule<JobFacts> {
+    @Override
+    public void check(JobFacts job, Report report) {
+        boolean isOwnProgram = !job.record.substitutes().standIns();
+        if (job.impact.has(MAKES_UP_VALUES) && isOwnProgram && job.backAfter().isEmpty()) {
+            String text = "The job does not work with the value that Nonet made up, which may be right."
+                    + " --stand-ins tests its templates alone.\n";
+            report.excuseAll(NOT_SHOWN, text + report.failures());
+        }
+    }
+}

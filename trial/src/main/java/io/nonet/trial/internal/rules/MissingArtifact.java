@@ -1,0 +1,30 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NO_ARTIFACT;
+
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+import io.nonet.trial.internal.round.Sighting;
+
+/** No instance can start without the server of its artifact. Those that run must go on answering. */
+final class MissingArtifact implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (facts.sighting() instanceof Sighting.NoArtifact seen) {
+            Group group = facts.group(seen.group());
+            boolean isSingle = facts.round().isSingle(group);
+            String text = "While the server of an artifact of task " + seen.task() + " is away, no instance of " + group
+                    + " can start. ";
+            String rest = isSingle
+                    ? "If its only one is replaced meanwhile, it is down for as long."
+                    : "Those that run go on.";
+            report.add(NO_ARTIFACT, group.origin(), text + rest);
+            if (!isSingle) {
+                for (Traffic some : facts.round().trafficOf(group)) {
+                    Outage.addIfTooLong(some.requests().within(seen.from(), seen.to()), facts.job().limits, report);
+                }
+            }
+        }
+    }
+}

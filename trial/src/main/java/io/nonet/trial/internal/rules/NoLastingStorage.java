@@ -1,0 +1,37 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.DATA_STAYS;
+
+import io.nonet.trial.internal.advice.DataAdvice;
+import io.nonet.trial.internal.facts.GroupData;
+import io.nonet.trial.internal.facts.GroupFacts;
+
+/** Data was lost because of where or when it was saved. */
+final class NoLastingStorage implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        GroupData data = facts.data;
+        if (!data.dependsOnStorage()) {
+            return;
+        }
+        boolean wasStopped = facts.impact.stopsInstances();
+        if (data.evidence(false) == GroupData.Evidence.NONE) {
+            add(DataAdvice.of(facts.group, data.files, wasStopped), report);
+        }
+        data.writes().filter(one -> one.lost() > 0 && !one.looksLikeACache()).forEach(writes -> {
+            String task = writes.task();
+            if (data.files.data().stream().noneMatch(file -> file.task().equals(task))) {
+                add(DataAdvice.forTask(facts.group, facts.seen.disks(), task, wasStopped), report);
+            }
+            // A server that is stopped in order saves all that it has.
+            if (!wasStopped || facts.killed.contains(task)) {
+                writes.weakness().ifPresent(setting -> report.advise(DataAdvice.saveFirst(facts.group, task, setting)));
+            }
+        });
+    }
+
+    private static void add(DataAdvice found, Report report) {
+        found.advice.forEach(report::advise);
+        found.obstacles.forEach(text -> report.add(DATA_STAYS, text));
+    }
+}

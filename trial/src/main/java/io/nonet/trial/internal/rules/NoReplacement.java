@@ -1,0 +1,32 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Sighting;
+
+/** Nothing replaced the instances of a client that was away. That is no failure if Nomad had no room, or was told not to. */
+final class NoReplacement implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (facts.sighting() instanceof Sighting.StillLacking seen) {
+            String text = "after " + seen.waited().toSeconds() + " s without " + seen.away() + ", " + seen.lack();
+            report.add(FindingType.NOT_REPLACED, text);
+        } else if (facts.sighting() instanceof Sighting.Unmoved seen) {
+            Group group = facts.group(seen.group());
+            String state =
+                    seen.placed() == 0 ? "is down" : "runs " + seen.placed() + " of " + group.count() + " instances";
+            String meanwhile = "It " + state + " for as long as " + seen.away() + " is away.";
+            if (seen.noRoom().isPresent()) {
+                String text = "There is no spare client for " + group + " ("
+                        + seen.noRoom().get() + "). " + meanwhile;
+                report.add(FindingType.NO_SPARE_CLIENT, group.origin(), text);
+            } else {
+                String text = "Nomad does not replace an unreachable instance of " + group + ", as its file asks. "
+                        + meanwhile
+                        + " If it may run elsewhere meanwhile, remove replace = false or prevent_reschedule_on_lost.";
+                report.add(FindingType.WAITS_FOR_CLIENT, group.origin(), text);
+            }
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Sighting.Sealed;
+
+/** Tells what a sealed Vault does to new instances. */
+final class NoToken implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (!(facts.sighting() instanceof Sealed seen)) {
+            return;
+        }
+        if (!seen.neededToken()) {
+            String text = "The seal was not shown to matter: no new instance of job "
+                    + facts.job().record.id();
+            report.add(FindingType.NOT_SHOWN, text + " needed a token meanwhile.");
+            return;
+        }
+        String consequence = seen.wereKilled()
+                ? "Nomad kills new instances whose login to the sealed Vault fails. What was down meanwhile stays so after it is"
+                        + " unsealed, until the block reschedule replaces it; system jobs have none"
+                : "New instances cannot start while Vault is sealed. What was down meanwhile stays so until it is unsealed";
+        report.add(FindingType.NO_TOKEN, consequence + ". --hold seals it for longer.");
+    }
+}

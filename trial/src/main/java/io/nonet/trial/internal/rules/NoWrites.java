@@ -1,0 +1,20 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.ServiceFacts;
+
+/** A server that Nonet knows got no records. It may take connections while it serves nobody, and lose all that it has. */
+final class NoWrites implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        service.traffic.noWrites().ifPresent(why -> {
+            String text = "Service " + service.probe.service() + " got no writes: " + why + ".";
+            report.add(FindingType.NO_WRITES, text);
+            if (!service.probe.isRequest() && service.round.check.isEmpty()) {
+                String doubt = " TCP connections do not show that such a server works."
+                        + " Test it with --check, or say with --no-writes that they are enough.";
+                report.add(FindingType.NOT_SHOWN, text + doubt);
+            }
+        });
+    }
+}

@@ -1,0 +1,16 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NOT_BACK;
+
+import io.nonet.trial.internal.facts.ServiceFacts;
+
+/** Requests still fail at the end. */
+final class NotBack implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        service.traffic.stillFailing().ifPresent(words -> {
+            report.add(NOT_BACK, "Requests do not succeed again. " + words);
+            report.supersedes(UnreadyInstance.class);
+        });
+    }
+}

@@ -1,0 +1,15 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NOT_HIT;
+
+import io.nonet.trial.internal.facts.GroupFacts;
+
+/** The disturbance hits single groups, and not this one. */
+final class NotHit implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        if (facts.seen.wasSpared()) {
+            report.add(NOT_HIT, "This shows little about " + facts.group + ": none of its instances was hit.");
+        }
+    }
+}

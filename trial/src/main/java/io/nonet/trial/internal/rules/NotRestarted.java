@@ -1,0 +1,19 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NOT_RESTARTED;
+
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.trial.internal.facts.TaskFacts;
+
+/** Nomad did not restart a task. */
+final class NotRestarted implements Rule<TaskFacts> {
+    @Override
+    public void check(TaskFacts tasks, Report report) {
+        if (!tasks.injected().contains(EventType.NOT_RESTARTING)) {
+            tasks.events().firstNotRestarted().ifPresent(one -> {
+                String text = "Nomad did not restart " + one.subject() + ": " + one.message();
+                report.add(NOT_RESTARTED, tasks.origin(one), text + ". The block restart decides that.");
+            });
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.round.Trait;
+
+/** A rollback runs the old file, which nobody can change any more. */
+final class OldFile implements Rule<JobFacts> {
+    @Override
+    public void check(JobFacts job, Report report) {
+        if (job.impact.has(Trait.GOES_BACK)) {
+            report.supersedesAdviceOf(Rule.class);
+        }
+    }
+}

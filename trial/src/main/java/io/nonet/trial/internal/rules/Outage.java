@@ -1,0 +1,36 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Requests;
+import java.time.Duration;
+
+/** No request got an answer for too long. Rules that find an outage without requests get their finding here, too. */
+final class Outage implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        if (service.wasSilentTooLong) {
+            addIfTooLong(service.requests, service.tolerance.limits, report);
+            report.supersedes(UnreadyInstance.class);
+        }
+    }
+
+    static void addIfTooLong(Requests requests, Limits limits, Report report) {
+        if (requests.wasDownTooLong(limits)) {
+            Duration time = requests.silence();
+            report.add(of(requests.probe() + ": no request got an answer for " + Phrases.seconds(time), time, limits));
+        }
+    }
+
+    /** One that {@code --max-outage} can accept. */
+    static Finding of(String text, Duration time, Limits limits) {
+        return of(text + limits.tooLong(), time);
+    }
+
+    static Finding of(String text, Duration time) {
+        return FindingType.OUTAGE.finding(text, time);
+    }
+}

@@ -1,0 +1,195 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.Located;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the rules have found of a job, or of a part of it. Nothing is ever removed: an entry counts unless it is superseded or excused,
+ * in whichever order the rules have run.
+ */
+public final class Report {
+    private final Optional<Report> whole;
+    private final Optional<Origin> origin;
+    private final List<Entry<Finding>> findings = new ArrayList<>();
+    private final List<Entry<Advice>> advice = new ArrayList<>();
+    private final Set<Class<?>> superseded = new HashSet<>();
+    private final Set<Class<?>> withoutAdvice = new HashSet<>();
+    private final Set<Finding> excused = new HashSet<>();
+    private Optional<String> reason = Optional.empty();
+    private Class<?> current = Rule.class;
+
+    private record Entry<T>(Class<?> rule, T value) {
+        boolean isOf(Set<Class<?>> rules) {
+            return rules.stream().anyMatch(one -> one.isAssignableFrom(rule));
+        }
+    }
+
+    private <T> Report(Optional<Report> whole, Rule<T> rule, T facts) {
+        this.whole = whole;
+        this.origin = facts instanceof Located located ? Optional.of(located.origin()) : Optional.empty();
+        run(rule, facts);
+    }
+
+    static <T> Report of(Rule<T> rule, T facts) {
+        return new Report(Optional.empty(), rule, facts);
+    }
+
+    <T> void run(Rule<T> rule, T facts) {
+        current = rule.getClass();
+        rule.check(facts, this);
+    }
+
+    <T> void runApart(Rule<T> rule, T part) {
+        Report own = new Report(Optional.of(this), rule, part);
+        own.standing().forEach(entry -> findings.add(new Entry<>(entry.rule(), located(entry.value()))));
+        own.standingAdvice().forEach(advice::add);
+    }
+
+    void add(Finding finding) {
+        findings.add(new Entry<>(current, located(finding)));
+    }
+
+    void add(FindingType type, String text) {
+        add(type.finding(text));
+    }
+
+    void add(FindingType type, Origin block, String text) {
+        add(Findings.at(block, type.finding(text)));
+    }
+
+    void advise(Advice change) {
+        advice.add(new Entry<>(current, change));
+    }
+
+    /** Advises these lines in the block of a group. */
+    void advise(Group group, String stanza, String why, String lines) {
+        advise(ServiceAdvice.inGroup(group, stanza, why, lines));
+    }
+
+    /** Neither the findings nor the advice of these rules count. */
+    void supersedes(Class<?>... rules) {
+        superseded.addAll(List.of(rules));
+        supersedesAdviceOf(rules);
+    }
+
+    void supersedesAdviceOf(Class<?>... rules) {
+        withoutAdvice.addAll(List.of(rules));
+    }
+
+    /** Says why the result is inconclusive. */
+    void leaveOpen(FindingType type, String why) {
+        add(type, why);
+        reason = Optional.of(why);
+    }
+
+    /** The same, and nothing counts that blames the job. */
+    void excuseAll(FindingType type, String why) {
+        findings().stream().filter(one -> !one.kind().equals(Finding.NOTE)).forEach(excused::add);
+        supersedesAdviceOf(Rule.class);
+        leaveOpen(type, why);
+    }
+
+    /** These failures do not count. The remark follows those that do. */
+    void excuse(List<Finding> failures, String remark) {
+        excused.addAll(failures);
+        reason = Optional.of(failures() + "\n" + remark);
+    }
+
+    public List<Finding> findings() {
+        return standing().map(Entry::value).distinct().toList();
+    }
+
+    Stream<Finding> findings(String kind) {
+        return findings().stream().filter(finding -> finding.kind().equals(kind));
+    }
+
+    public List<Advice> advice() {
+        return adviceOf(Rule.class);
+    }
+
+    List<Advice> adviceOf(Class<?> rule) {
+        return standingAdvice()
+                .filter(entry -> entry.isOf(Set.of(rule)))
+                .map(Entry::value)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether anything of this rule counts. */
+    boolean has(Class<?> rule) {
+        return Stream.concat(standing(), standingAdvice()).anyMatch(entry -> entry.isOf(Set.of(rule)));
+    }
+
+    /** Whether the job has got such a finding, even if it is excused. */
+    public boolean found(FindingType type) {
+        return ofJob().findings.stream().map(Entry::value).anyMatch(type::matches);
+    }
+
+    /** Whether the job has failed. */
+    boolean hasFailed() {
+        return Findings.anyFailure(ofJob().findings());
+    }
+
+    boolean hasCause() {
+        return findings(Finding.CAUSE).findAny().isPresent();
+    }
+
+    boolean isExplained() {
+        return hasCause() || !advice().isEmpty();
+    }
+
+    /** Whether the job had failures, and none counts. */
+    public boolean isExcused() {
+        return Findings.anyFailure(excused) && !hasFailed();
+    }
+
+    public Verdict verdict() {
+        return hasFailed() ? Verdict.FAILED : reason().isPresent() ? Verdict.INCONCLUSIVE : Verdict.PASSED;
+    }
+
+    /** Empty if the job has passed. */
+    public Optional<String> reason() {
+        Stream<Finding> doubts = findings().stream().filter(FindingType.NOT_SHOWN::matches);
+        return reason.or(() -> hasFailed()
+                ? Optional.of(failures())
+                : doubts.map(Finding::text).findFirst());
+    }
+
+    /** A line for each failure, and then for each cause. */
+    String failures() {
+        return Stream.concat(findings(Finding.FAILURE), findings(Finding.CAUSE))
+                .map(Finding::text)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Report ofJob() {
+        return whole.map(Report::ofJob).orElse(this);
+    }
+
+    private Finding located(Finding finding) {
+        return origin.map(block -> Findings.at(block, finding)).orElse(finding);
+    }
+
+    private Stream<Entry<Finding>> standing() {
+        return findings.stream().filter(entry -> !entry.isOf(superseded) && !excused.contains(entry.value()));
+    }
+
+    private Stream<Entry<Advice>> standingAdvice() {
+        return advice.stream().filter(entry -> !entry.isOf(withoutAdvice));
+    }
+}

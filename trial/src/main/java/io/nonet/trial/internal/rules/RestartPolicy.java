@@ -1,0 +1,41 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.RESTARTS;
+
+import io.nonet.jobs.internal.model.RestartBlock;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import java.time.Duration;
+
+/** Tells how Nomad keeps trying to run a task that crashes again and again. For a single instance, the pause may be too long. */
+final class RestartPolicy implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (!(facts.sighting() instanceof Crashed seen)) {
+            return;
+        }
+        Group group = facts.group(seen.group());
+        RestartBlock restart = group.task(seen.task()).orElseThrow().restart();
+        if (!seen.isUsedUp() && !restart.canBeUsedUp()) {
+            String text = "Computed, not waited for: task " + seen.task() + " of " + group
+                    + " hardly uses up its attempts, since Nomad counts anew after " + Phrases.time(restart.interval());
+            report.add(RESTARTS, group.origin(), text + ".");
+            return;
+        }
+        String then = restart.fails()
+                ? "Nomad replaces its instance. It waits " + Phrases.time(group.rescheduleDelay())
+                        + " for that, and by default longer each time"
+                : "it waits for the end of its restart interval of " + Phrases.time(restart.interval());
+        String text = (seen.isUsedUp() ? "" : "Computed, not waited for: ") + "once task " + seen.task() + " of "
+                + group + " has used up its " + Phrases.count(restart.attempts(), "attempt") + ", " + then;
+        Duration pause = restart.fails() ? group.rescheduleDelay() : restart.interval();
+        if (facts.round().isSingle(group) && facts.job().limits.exceedsMaxOutage(pause)) {
+            report.add(Findings.at(group.origin(), Outage.of(text, pause, facts.job().limits)));
+        } else {
+            report.add(RESTARTS, group.origin(), Phrases.sentence(text));
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.RETRY;
+
+import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.round.Kind;
+
+/** One retry would have hidden all failed requests. */
+final class Retry implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        boolean retries = service.tolerance.limits.retries();
+        boolean matters = service.hasFailedTooOften || (retries && service.impact.kind() != Kind.OUTAGE);
+        int failed = service.failed.size();
+        if (matters && failed > 0 && service.failed.stream().allMatch(service.requests::retryHides)) {
+            String text = service.probe + ": one retry would have hidden "
+                    + (failed == 1 ? "the failed request" : "all " + failed + " failed requests")
+                    + ", since the next request succeeded."
+                    + (retries ? "" : " If your callers try again, as proxies do, say so with --retry.");
+            report.add(RETRY, text);
+        }
+    }
+}

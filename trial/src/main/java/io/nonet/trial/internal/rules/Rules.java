@@ -1,0 +1,190 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.trial.internal.rules.Rule.all;
+import static io.nonet.trial.internal.rules.Rule.each;
+import static io.nonet.trial.internal.rules.Rule.when;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Verdict;
+import io.nonet.trial.internal.facts.Downtime;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.facts.StoreFacts;
+import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.facts.WorkFacts;
+import io.nonet.trial.internal.round.Group;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** All rules, in the order of their findings. {@link #ALL} puts the parts together. */
+public final class Rules {
+    private static final Rule<SightingFacts> SIGHTING = all(
+            new DisturbanceNote(),
+            new NoReplacement(),
+            new StuckDrain(),
+            new StuckUpdate(),
+            new CanaryTraffic(),
+            new StoppedWithoutDelay(),
+            new ChangedPort(),
+            new RemovedService(),
+            new TemplateGaveUp(),
+            new NeedsConsul(),
+            new NoToken(),
+            new Hang(),
+            new MissingArtifact(),
+            new NomadGivesUp(),
+            new RestartPolicy(),
+            new MissedLaunch(),
+            new DependencyFailure());
+
+    /** A round of an earlier release has findings in place of sightings. */
+    private static final Rule<JobFacts> SIGHTINGS =
+            all((job, report) -> job.record.findings().forEach(report::add), each(JobFacts::sightings, SIGHTING));
+
+    private static final Rule<ServiceFacts> SERVICE = all(
+            new NoWrites(),
+            new KeptConnections(),
+            new Retry(),
+            new NotBack(),
+            new FailedRequests(),
+            new Outage(),
+            new UnreadyInstance(),
+            new TooFewRequests());
+
+    private static final Rule<GroupFacts> BATCH_GROUP =
+            all(new NotHit(), each(WorkFacts::of, all(new WorkLost(), new WorkRepeated(), new WorkFinished())));
+
+    private static final Rule<GroupFacts> SERVICE_GROUP = all(
+            new NoHealthyInstance(),
+            new CannotRestart(),
+            new InterruptedStart(),
+            new FileNotes(),
+            new NotHit(),
+            new LostWrites(),
+            new LostFiles(),
+            new WritesAtStop(),
+            new UnmountedVolume(),
+            new IgnoredStopSignal(),
+            new TwoAtOnce());
+
+    static final Rule<JobFacts> FAILURES = all(
+            SIGHTINGS,
+            new Unhealthy(),
+            each(job -> job.releases, all(new HarmfulRelease(), new ReleaseOutcome())),
+            each(job -> job.services, SERVICE),
+            new FailedPhases(),
+            when((job, report) -> job.record.isBatch(), eachGroup(BATCH_GROUP)),
+            when((job, report) -> !job.record.isBatch(), eachGroup(SERVICE_GROUP)),
+            new FailedCheck(),
+            new NeedlessReplacement(),
+            new DuplicateName(),
+            new SlowPowerOn(),
+            new LeftOver());
+
+    static final Rule<TaskFacts> TASK_CAUSES = all(
+            new TemplateRestart(),
+            new CheckRestart(),
+            new VaultLogin(),
+            new StaleLease(),
+            new ChangeScript(),
+            new EndedBySignal(),
+            new PortTaken(),
+            new OutOfMemory(),
+            new TaskEnded(),
+            new NotRestarted());
+
+    private static final Rule<GroupFacts> CAUSES = all(
+            each(group -> List.of(group.tasks), TASK_CAUSES),
+            new NotPreparedAgain(),
+            new UncheckedLookup(),
+            new GroupsOnOneClient(),
+            new SystemUpdate(),
+            new StaleTemplate(),
+            new EarlyCheck(),
+            new GroupsUpdatedTogether(),
+            new BrokenByPrestart(),
+            new NoWayBack(),
+            each(
+                    StoreFacts::of,
+                    all(new StaleReplica(), new VolumeUsedTwice(), new SplitBrain(), new OneWriter(), new NoQuorum())),
+            new OldPrimaryAddress(),
+            new StoppedFirst(),
+            new CutOff(),
+            new NoLastingStorage(),
+            new UnsavedWrites(),
+            new WeakCheck());
+
+    static final Rule<Symptoms> SETTINGS = all(
+            new NoShutdownDelay(),
+            new OneDatacenter(),
+            new ShortKillTimeout(),
+            new NoCanary(),
+            new ParallelUpdate(),
+            new LimitedReschedule(),
+            new OneClient(),
+            new SecondInstance(),
+            new NoCheck(),
+            new ShortStagger());
+
+    /** Not for a batch job: only its owner knows whether its work may be repeated. */
+    private static final Rule<GroupFacts> ADVICE = all(
+            new ReleaseSettings(),
+            ifFailed(all(new LimitedRestarts(), each(group -> List.of(Symptoms.of(group)), SETTINGS))),
+            unlessFailed(new LuckyStop()));
+
+    private static final Rule<JobFacts> ALL = all(
+            FAILURES,
+            eachGroup(all(
+                    ifFailed(CAUSES),
+                    unlessFailed(all(new YoungAllocation(), new SpareClient())),
+                    when((group, report) -> !group.job.isBatch(), ADVICE),
+                    each(Downtime::of, all(new DowntimeParts(), new LongTimers())))),
+            when((job, report) -> !report.isExplained(), eachGroup(all(new OnlyInstance(), new LastEvent()))),
+            eachGroup(new Pinned()),
+            new OldFile(),
+            new MadeUpValue(),
+            ifFailed(new ImagePull()),
+            ifFailed(new ClusterTrouble()),
+            ifPassing(new MissingService()),
+            ifPassing(all(new WorkNotChecked(), new NotChecked())));
+
+    private Rules() {}
+
+    public static Report check(JobFacts job) {
+        return Report.of(ALL, job);
+    }
+
+    /** Whether the disturbance itself has seen a job fail. */
+    public static boolean hasFailedMidway(RoundFacts round) {
+        return !round.record.answersAgain() || round.jobs().stream().anyMatch(Rules::wasSeenToFail);
+    }
+
+    static boolean wasSeenToFail(JobFacts job) {
+        return Report.of(SIGHTINGS, job).hasFailed();
+    }
+
+    public static Stream<Group> advisedASecond(JobFacts job) {
+        List<Advice> advice = check(job).adviceOf(SecondInstance.class);
+        return job.groups.stream().map(one -> one.group).filter(group -> advice.contains(SecondInstance.advice(group)));
+    }
+
+    private static Rule<JobFacts> eachGroup(Rule<GroupFacts> rule) {
+        return each(job -> job.groups, rule);
+    }
+
+    private static <T> Rule<T> ifFailed(Rule<T> rule) {
+        return when((facts, report) -> report.hasFailed(), rule);
+    }
+
+    private static <T> Rule<T> unlessFailed(Rule<T> rule) {
+        return when((facts, report) -> !report.hasFailed(), rule);
+    }
+
+    private static Rule<JobFacts> ifPassing(Rule<JobFacts> rule) {
+        return when((job, report) -> report.verdict() == Verdict.PASSED, rule);
+    }
+}

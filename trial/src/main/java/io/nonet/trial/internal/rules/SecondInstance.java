@@ -1,0 +1,30 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.Symptom;
+import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Trait;
+import java.util.stream.Stream;
+
+/** A service was down with its only instance, and a second would do no harm. */
+final class SecondInstance implements Rule.OfSettings<Symptoms> {
+    @Override
+    public void check(Symptoms symptoms, Report report) {
+        Group group = symptoms.group();
+        boolean wasHit = Stream.of(Trait.HITS_CLIENT, Trait.HITS_DATACENTER, Trait.KILLS_TASK)
+                .anyMatch(symptoms.impact()::has);
+        boolean wasDown = symptoms.have(Symptom.SILENT) || symptoms.failedDuringStop();
+        boolean isSingle = symptoms.instances() == 1 && group.block().count() == 1 && !group.isSystem();
+        if (wasHit && wasDown && isSingle && symptoms.have(Symptom.MAY_HAVE_TWIN) && !symptoms.have(Symptom.PINNED)) {
+            report.advise(advice(group));
+        }
+    }
+
+    static Advice advice(Group group) {
+        String why = "The service was down together with its only instance. Nonet saw it keep no data: if it keeps none"
+                + " in memory either, and may run twice, run two. Else say with --max-outage how long it may be down.";
+        return ServiceAdvice.inGroup(group, "count", why, "count = 2");
+    }
+}

@@ -1,0 +1,21 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.round.Group;
+
+/** Nomad has killed a task that was still shutting down. */
+final class ShortKillTimeout implements Rule.OfSettings<Symptoms> {
+    @Override
+    public void check(Symptoms symptoms, Report report) {
+        Group group = symptoms.group();
+        if (symptoms.failedInHandover() && group.delaysShutdown()) {
+            String why = "Give the task more time to shut down. Nomad killed it too early, and requests failed.";
+            symptoms.killed()
+                    .flatMap(group::task)
+                    .filter(task -> task.killTimeout().compareTo(Group.MAX_KILL_TIMEOUT) < 0)
+                    .map(task -> ServiceAdvice.inTask(task.name(), "kill_timeout = \"30s\""))
+                    .ifPresent(lines -> report.advise(group, "kill_timeout", why, lines));
+        }
+    }
+}

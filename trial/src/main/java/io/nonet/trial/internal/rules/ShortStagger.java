@@ -1,0 +1,31 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.round.Findings;
+import io.nonet.trial.internal.round.Group;
+import java.time.Duration;
+
+/** Before it has deployments for system jobs, Nomad paces their updates only by the job's own block {@code update}. */
+final class ShortStagger implements Rule.OfSettings<Symptoms> {
+    private static final Duration DEFAULT = Duration.ofSeconds(30);
+
+    @Override
+    public void check(Symptoms symptoms, Report report) {
+        Group group = symptoms.group();
+        if (!symptoms.wasDownInUpdate() || !group.isSystem() || group.hasDeployments()) {
+            return;
+        }
+        boolean isOneAtATime =
+                group.jobUpdate().isGiven() && group.jobUpdate().maxParallel().orElse(1) == 1;
+        if (!isOneAtATime || group.jobUpdate().stagger().orElse(DEFAULT).compareTo(DEFAULT) < 0) {
+            String why = (isOneAtATime
+                            ? "Wait longer between two clients. Nomad stopped the next instance before the last was healthy."
+                            : "Update one client at a time. Nomad stopped several instances at once.")
+                    + " In a system job, the block works only outside the groups.";
+            String lines = "job \"" + group.job()
+                    + "\" {\n  update {\n    max_parallel = 1\n    stagger      = \"30s\"\n  }\n}";
+            report.advise(new Advice("update", why, lines, Findings.location(group.origin())));
+        }
+    }
+}

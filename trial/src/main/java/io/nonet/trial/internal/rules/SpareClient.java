@@ -1,0 +1,36 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.SPARE_CLIENT;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Trait;
+import java.util.stream.Stream;
+
+/** The group has needed one more client than it has instances, which the user's own cluster may not have. */
+final class SpareClient implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        Group group = facts.group;
+        boolean needsOwnClient = group.block().ports().stream().anyMatch(PortBlock::isStatic)
+                || group.block().placement().constraints().stream()
+                        .anyMatch(rule -> rule.operator().equals("distinct_hosts"));
+        long clients = Stream.concat(facts.seen.before().stream(), facts.seen.seen().stream())
+                .map(Allocation::nodeName)
+                .distinct()
+                .count();
+        if (group.isSystem() || !needsOwnClient || clients <= group.count()) {
+            return;
+        }
+        String text = "This pass rests on a spare client, since each instance of " + group
+                + " needs a client of its own. With only " + Phrases.count(group.count(), "client") + ", ";
+        if (facts.impact.has(Trait.UPDATES) && group.hasCanary()) {
+            report.add(SPARE_CLIENT, text + "its canary finds no room, and the update hangs.");
+        } else if (facts.impact.has(Trait.TAKES_CLIENT_AWAY) && group.count() > 1) {
+            report.add(SPARE_CLIENT, text + "nothing replaces an instance while its client is away.");
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.SPLIT_BRAIN;
+import static io.nonet.trial.internal.round.Trait.CUTS_PEERS;
+
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.trial.internal.facts.StoreFacts;
+
+/** A writer that was cut off from its peers has acknowledged writes. */
+final class SplitBrain implements Rule.OfStore<StoreFacts> {
+    @Override
+    public void check(StoreFacts store, Report report) {
+        boolean wasCutOff =
+                store.writes().hasOneWriter() && store.owner().impact.has(CUTS_PEERS);
+        if (wasCutOff && store.hasLostRecords() && !store.owner().events.have(EventType.EXIT)) {
+            String text = "No task of " + store.owner().group + " ended, so its members dropped these writes"
+                    + " when they met again. One of them had acknowledged writes without its peers.";
+            report.add(SPLIT_BRAIN, text);
+        }
+    }
+}

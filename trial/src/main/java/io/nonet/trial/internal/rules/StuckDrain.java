@@ -1,0 +1,32 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.STUCK_DRAIN;
+
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Sighting.StillThere;
+
+/** A drain does not end. */
+final class StuckDrain implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (!(facts.sighting() instanceof StillThere seen)) {
+            return;
+        }
+        Group group = facts.group(seen.group());
+        String why;
+        if (seen.noRoom().isPresent()) {
+            why = "Nomad moves the next instance only when the last replacement is healthy, and cannot place that: "
+                    + seen.noRoom().get()
+                    + ". Leave room for one client's instances: lower the count, or relax what rules out the others.";
+        } else if (group.neverMigrates()) {
+            why = "Its block migrate has max_parallel = 0; set it to 1.";
+        } else {
+            why = "It has not moved after " + seen.waited().toSeconds() + " s: "
+                    + seen.lack().orElse("its tasks do not stop") + ".";
+        }
+        String text =
+                "The drain of " + seen.client() + " is stuck on " + group + ", and only a deadline would end it. ";
+        report.add(STUCK_DRAIN, group.origin(), text + why);
+    }
+}

@@ -1,0 +1,32 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.Retries;
+import java.util.Locale;
+
+/** A template has used up its retries in a long outage. */
+final class TemplateGaveUp implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (!(facts.sighting() instanceof Retries seen)) {
+            return;
+        }
+        if (!seen.killed().isEmpty()) {
+            String text = "Nomad killed " + Phrases.some(seen.killed())
+                    + ", since a template had used up its retries, and no replacement starts without " + seen.system();
+            String cause = "The clients let a template ask " + seen.system()
+                    + " only so often, by default for about 5 min. They retry for ever with client { template { "
+                    + seen.system().toLowerCase(Locale.ROOT) + "_retry { attempts = 0 } } } in their configuration.";
+            report.add(FindingType.TEMPLATE_GAVE_UP, text + ".");
+            report.add(FindingType.LIMITED_RETRIES, cause);
+        } else if (seen.hasRetriesLeft()) {
+            String why = "its templates have not used up their retries; a block template in your clients' configuration"
+                    + " keeps its own timers, so use --hold 7m.";
+            report.add(
+                    FindingType.NOT_SHOWN,
+                    "Not shown for job " + facts.job().record.id() + ": " + why);
+        }
+    }
+}

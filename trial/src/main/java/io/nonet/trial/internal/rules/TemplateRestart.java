@@ -1,0 +1,73 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.template.TemplateCall.Source;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.advice.TemplateAdvice;
+import io.nonet.trial.internal.advice.UnseenChanges;
+import io.nonet.trial.internal.facts.TaskEvent;
+import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import java.util.function.Consumer;
+
+/** A template has restarted its task. */
+final class TemplateRestart implements Rule<TaskFacts> {
+    @Override
+    public void check(TaskFacts tasks, Report report) {
+        tasks.events()
+                .of(EventType.TEMPLATE_RESTART)
+                .map(TaskEvent::task)
+                .distinct()
+                .flatMap(name -> tasks.group().task(name).stream())
+                .forEach(task -> explain(tasks, task, report));
+    }
+
+    private static void explain(TaskFacts tasks, TaskBlock task, Report report) {
+        Group group = tasks.group();
+        long instances = tasks.events()
+                .of(EventType.TEMPLATE_RESTART)
+                .filter(one -> one.task().equals(task.name()))
+                .map(one -> one.allocation().id())
+                .distinct()
+                .count();
+        Consumer<String> found = text -> report.add(FindingType.TEMPLATE_RESTART, task.origin(), text);
+        found.accept("A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
+                        .formatted(task.name(), Phrases.count(instances, "instance"), group)
+                + " instances at once, but for the template's splay, and leaves them listed as healthy.");
+        if (task.templates().stream().anyMatch(TemplateBlock::isEnvironment)) {
+            found.accept("A template with env = true can only restart task " + task.name()
+                    + ". To change its values by a rolling update instead, give it change_mode = \"noop\".");
+        }
+        for (TemplateBlock template : task.templates().stream()
+                .filter(one -> one.changeMode().equals("restart"))
+                .toList()) {
+            if (template.differsEachTime()) {
+                found.accept("The template " + template.destination()
+                        + " has another text each time, and an agent that restarts renders it again.");
+            }
+            if (mayStayOld(template)) {
+                report.advise(TemplateAdvice.noop(group, task, template));
+            } else if (UnseenChanges.isMountedAlone(task, template)
+                    && !template.calls().isEmpty()) {
+                found.accept("A signal helps only if the container mounts the folder of " + template.destination()
+                        + ": a mount of the file keeps its first text.");
+            } else {
+                TemplateAdvice.signal(group, task, template, "Let the task reload the file on a signal")
+                        .ifPresent(report::advise);
+            }
+        }
+    }
+
+    /** A task that kept an old address or an expired secret would fail later. One that can reload a key should do so. */
+    private static boolean mayStayOld(TemplateBlock template) {
+        if (template.calls().isEmpty()) {
+            return template.differsEachTime();
+        }
+        return template.isEnvironment()
+                && template.calls()
+                        .equals(template.callsOf(Source.CONSUL_KEY, Source.CONSUL_KEYS, Source.NOMAD_VARIABLE));
+    }
+}

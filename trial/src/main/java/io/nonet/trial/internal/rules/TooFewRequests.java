@@ -1,0 +1,36 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.NOT_SHOWN;
+
+import io.nonet.trial.internal.facts.ServiceFacts;
+import io.nonet.trial.internal.facts.SlowAnswers;
+import io.nonet.trial.internal.facts.StopSignal;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Phrases;
+
+/** Too few requests of a slow service were under way to show that a stop cuts none off. */
+final class TooFewRequests implements Rule<ServiceFacts> {
+    @Override
+    public void check(ServiceFacts service, Report report) {
+        boolean wasStopped = service.impact.stopsInstances() && service.impact.kind() != Kind.OUTAGE;
+        if (!wasStopped
+                || !service.traffic.isPaced()
+                || !service.failed.isEmpty()
+                || !service.isBack()
+                || service.slow.isEmpty()) {
+            return;
+        }
+        SlowAnswers slow = service.slow.get();
+        for (GroupRecord seen : service.groups) {
+            if (!seen.wasSpared() && !slow.showSafeStop(seen.group(), StopSignal.of(service.round, seen))) {
+                String text = "Not shown for " + service.probe + ": an answer takes " + Phrases.seconds(slow.answer())
+                        + ", and an instance had only " + Phrases.count(slow.fewestUnderWay(seen.group()), "request")
+                        + " under way. That is too few to tell whether a stop cuts one off."
+                        + " None can be with shutdown_delay = \""
+                        + slow.safeDelay().toSeconds() + "s\".";
+                report.add(NOT_SHOWN, text);
+            }
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.UNHEALTHY;
+
+import io.nonet.trial.internal.facts.JobFacts;
+
+/** The job did not get healthy again. */
+final class Unhealthy implements Rule<JobFacts> {
+    @Override
+    public void check(JobFacts job, Report report) {
+        job.record.unhealthy().ifPresent(words -> report.add(UNHEALTHY, "The job did not come back: " + words));
+    }
+}

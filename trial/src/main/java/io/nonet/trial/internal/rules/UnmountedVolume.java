@@ -1,0 +1,22 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.UNMOUNTED_VOLUME;
+
+import io.nonet.trial.internal.facts.GroupData;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Phrases;
+
+/** An image declares a volume that the job does not mount, and nothing else tells of its data. */
+final class UnmountedVolume implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        GroupData data = facts.data;
+        boolean isOpen = data.isKept().isEmpty() && data.files.data().isEmpty();
+        if (data.mayHaveState() && isOpen && !data.unnamedVolumes.isEmpty()) {
+            String text = "An image of " + facts.group + " declares a volume at " + Phrases.some(data.unnamedVolumes)
+                    + ", and the job mounts nothing there. Each new container starts without what the last one kept in"
+                    + " it. Mount a volume, or say with --cache that it may be lost.";
+            report.add(UNMOUNTED_VOLUME, text);
+        }
+    }
+}

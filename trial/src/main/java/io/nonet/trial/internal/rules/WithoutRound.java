@@ -1,0 +1,60 @@
+package io.nonet.trial.internal.rules;
+
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.facts.Symptom;
+import io.nonet.trial.internal.facts.Symptoms;
+import io.nonet.trial.internal.facts.TaskEvents;
+import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Trait;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Applies some of the rules where nothing has disturbed a job. */
+public final class WithoutRound {
+    private WithoutRound() {}
+
+    /**
+     * The causes of a start that has failed, in sentences.
+     *
+     * @param told what the result says already; an event that it quotes is not told again
+     */
+    public static List<String> causes(TaskEvents events, List<String> output, String told) {
+        Report report = Report.of(Rules.TASK_CAUSES, new TaskFacts(events, output, Set.of()));
+        if (events.firstFailure().stream().anyMatch(end -> told.contains(end.message()))
+                && (output.isEmpty() || told.contains(output.get(output.size() - 1)))) {
+            report.supersedes(TaskEnded.class, NotRestarted.class, VaultLogin.class);
+        }
+        return report.findings().stream().map(Finding::text).toList();
+    }
+
+    /** What follows from the file alone: the changes that a failure during a drain or an update would lead to. */
+    public static List<Advice> advice(JobModel job, String nomad) {
+        return job.groups().stream()
+                .filter(block -> !block.lastingServices().isEmpty() && !job.isBatch())
+                .map(block -> Group.of(job, block, block.count(), nomad))
+                .flatMap(group -> Stream.of(Trait.DRAINS, Trait.UPDATES).map(trait -> supposed(job, group, trait)))
+                .flatMap(symptoms -> Report.of(Rules.SETTINGS, symptoms).advice().stream())
+                // The later sentences tell what was seen.
+                .map(one -> new Advice(
+                        one.stanza(), one.why().replaceFirst("(?<=\\.) .*", ""), one.lines(), one.location()))
+                .distinct()
+                .toList();
+    }
+
+    private static Symptoms supposed(JobModel job, Group group, Trait trait) {
+        int instances = job.groups().stream()
+                .filter(block -> block.lastingServices().stream().anyMatch(service -> group.provides(service.name())))
+                .mapToInt(GroupBlock::count)
+                .sum();
+        Set<Symptom> all = job.isSystem() ? Set.of(Symptom.FAILED) : Set.of(Symptom.FAILED, Symptom.NOT_RECOVERED);
+        return new Symptoms(group, Impact.of(Kind.GRACEFUL, trait), List.of(), instances, Optional.empty(), all);
+    }
+}

@@ -1,0 +1,20 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.WRITES_AT_STOP;
+
+import io.nonet.trial.internal.facts.GroupData;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Phrases;
+
+/** A group saves something when it stops, and nothing shows that it keeps its data. */
+final class WritesAtStop implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        GroupData data = facts.data;
+        if (data.mayHaveState() && !data.atStop.isEmpty() && !data.isKept().orElse(false)) {
+            String text = "When it is told to stop, " + facts.group + " writes " + Phrases.some(data.atStop)
+                    + ". So it may keep state in its memory, which a crash loses and a second instance does not share.";
+            report.add(WRITES_AT_STOP, text);
+        }
+    }
+}

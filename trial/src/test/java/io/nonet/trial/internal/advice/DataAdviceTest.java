@@ -1,0 +1,79 @@
+package io.nonet.trial.internal.advice;
+
+import static io.nonet.trial.internal.round.TestingDisks.container;
+import static io.nonet.trial.internal.round.TestingDisks.disk;
+import static io.nonet.trial.internal.round.TestingDisks.replaced;
+import static io.nonet.trial.internal.round.TestingDisks.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.trial.internal.facts.DataLoss;
+import io.nonet.trial.internal.round.Disk.Place;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.TestingGroups;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DataAdviceTest {
+    private static final String TASK = "'Tasks':[{'Name':'db','Driver':'docker'}]";
+    private static final Group PLAIN = TestingGroups.group(TASK);
+    private static final Group MIGRATES = TestingGroups.group("'EphemeralDisk':{'Sticky':true,'Migrate':true}," + TASK);
+    private static final DiskRecord IN_CONTAINER = replaced(container("old", "/db/wal/1 a SYNCED"), container("new"));
+
+    @Test
+    void dataInAContainerGetsAVolumeAtItsFolder() {
+        assertThat(lines(PLAIN, IN_CONTAINER, true)).contains("volume_mount", "task \"db\"", "destination = \"/db\"");
+    }
+
+    @Test
+    void instancesShareAVolumeOnlyIfNoneWorksOnItsFiles() {
+        DiskRecord uploads = replaced(container("old", "/db/1 a"), container("old", "/db/1 ab"), container("new"));
+
+        assertThat(lines(PLAIN, IN_CONTAINER, true)).contains("per_alloc");
+        assertThat(lines(PLAIN, uploads, true)).contains("volume_mount").doesNotContain("per_alloc");
+    }
+
+    @Test
+    void aDiskThatMovesTakesTheDataOnlyIfNomadStoppedTheInstance() {
+        assertThat(lines(MIGRATES, IN_CONTAINER, true)).contains("\"../alloc/data:/db\"");
+        assertThat(lines(MIGRATES, IN_CONTAINER, false)).contains("volume_mount");
+    }
+
+    @Test
+    void aFixedHostNameGoesWhereDockerTakesIt() {
+        DiskRecord disks =
+                replaced(volume("old", "/mq/old/wal a SYNCED"), volume("new", "/mq/old/wal a", "/mq/new/wal b SYNCED"));
+
+        assertThat(lines(PLAIN, disks, true)).contains("config {", "hostname = \"g-${NOMAD_ALLOC_INDEX}\"");
+        assertThat(lines(TestingGroups.group("'Networks':[{'Mode':'bridge'}]," + TASK), disks, true))
+                .contains("network {", "hostname = ");
+    }
+
+    @Test
+    void noLinesKeepAVolumeOfAnotherClient() {
+        DiskRecord disks = replaced(volume("old", "/db/wal a"), disk("new", Place.VOLUME, "another"));
+
+        DataAdvice advice = DataAdvice.of(PLAIN, DataLoss.of(disks), true);
+
+        assertThat(advice.advice).isEmpty();
+        assertThat(advice.obstacles).hasSize(1);
+    }
+
+    @Test
+    void whatMayBeDataCountsForATaskThatIsKnownToHaveLostSome() {
+        DiskRecord disks = replaced(container("old"), container("old", "/db/dump a"), container("new"));
+
+        assertThat(DataAdvice.of(PLAIN, DataLoss.of(disks), true).advice).isEmpty();
+        assertThat(DataAdvice.forTask(PLAIN, disks, "other", true).advice).isEmpty();
+        assertThat(DataAdvice.forTask(PLAIN, disks, "db", true).advice)
+                .extracting(Advice::stanza)
+                .containsExactly("volume");
+    }
+
+    private static String lines(Group group, DiskRecord disks, boolean wasStopped) {
+        List<Advice> advice = DataAdvice.of(group, DataLoss.of(disks), wasStopped).advice;
+        assertThat(advice).hasSize(1);
+        return advice.get(0).lines();
+    }
+}

@@ -1,0 +1,375 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.trial.internal.round.ExampleRound.WEB;
+import static io.nonet.trial.internal.round.TestingDisks.container;
+import static io.nonet.trial.internal.round.TestingDisks.replaced;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.round.BadRelease.Outcome;
+import io.nonet.trial.internal.round.Disk;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.ExampleRound;
+import io.nonet.trial.internal.round.ExampleRound.Flag;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.Sighting.CanaryRequests;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import io.nonet.trial.internal.round.Sighting.Launches;
+import io.nonet.trial.internal.round.Sighting.MissedCalls;
+import io.nonet.trial.internal.round.Sighting.NoArtifact;
+import io.nonet.trial.internal.round.Sighting.PromotedByHand;
+import io.nonet.trial.internal.round.Sighting.Replaced;
+import io.nonet.trial.internal.round.Sighting.Retries;
+import io.nonet.trial.internal.round.Sighting.Sealed;
+import io.nonet.trial.internal.round.Sighting.StillLacking;
+import io.nonet.trial.internal.round.Sighting.StillThere;
+import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
+import io.nonet.trial.internal.round.Sighting.Unmoved;
+import io.nonet.trial.internal.round.Sighting.WithoutConsul;
+import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.round.TestingRound;
+import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each rule has two rounds that differ in one fact. Among all other rules, it fires in one and stays silent in the other. */
+class RulesTest {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Optional<String> NONE = Optional.empty();
+    private static final String DELAY = "'ShutdownDelay':5000000000";
+    private static final String STICKY = "'EphemeralDisk':{'Sticky':true,'Migrate':true}";
+    private static final String PORT = "'Networks':[{'ReservedPorts':[{'Label':'http','Value':80}]}]";
+    private static final String PRESTART = "'Tasks':[{'Name':'t'},{'Name':'p','Lifecycle':{'Hook':'prestart'}}]";
+    private static final String KILL = "t Signaling=SIGKILL, t Terminated=137";
+    private static final String RUN = "t Started, t Terminated=0";
+    private static final Sighting CRASHED = new Crashed("g", "t", 3, true, false);
+
+    /** The rule fires if the argument is true. */
+    private static final Map<Class<?>, Function<Boolean, ExampleRound>> EXAMPLES = new HashMap<>();
+
+    static {
+        EXAMPLES.put(
+                DisturbanceNote.class, on -> calm().saw(on ? new Sighting.Missed("why") : new Launches(0, 0, false)));
+        EXAMPLES.put(NoReplacement.class, on -> crash().saw(
+                        on ? new StillLacking("client", SECOND, "one") : new Sighting.Missed("why")));
+        EXAMPLES.put(StuckDrain.class, on -> drain().saw(
+                        on ? new StillThere("g", "client", SECOND, NONE, NONE) : new Unmoved("g", 1, "client", NONE)));
+        EXAMPLES.put(
+                StuckUpdate.class, on -> update().saw(on ? new UnfinishedUpdate("why", false) : new PromotedByHand()));
+        EXAMPLES.put(CanaryTraffic.class, on -> update().saw(
+                        on ? new CanaryRequests("g", 1, 0, Optional.empty()) : new PromotedByHand()));
+        EXAMPLES.put(StoppedWithoutDelay.class, on -> update().group(DELAY)
+                .saw(replaces(on ? WEB : WEB + "," + DELAY))
+                .failing(3, 4));
+        EXAMPLES.put(ChangedPort.class, on -> update().saw(replaces(PORT)).group(on ? PORT.replace("80", "81") : PORT));
+        EXAMPLES.put(RemovedService.class, on -> update().saw(replaces(on ? WEB.replace("web", "old") : WEB)));
+        EXAMPLES.put(
+                TemplateGaveUp.class, on -> outage().saw(new Retries("Vault", on ? List.of("t") : List.of(), false)));
+        EXAMPLES.put(NeedsConsul.class, on -> outage().saw(new WithoutConsul(0, SECOND.toNanos()))
+                .failing(on ? 0 : 2, 3));
+        EXAMPLES.put(NoToken.class, on -> drain().saw(on ? new Sealed(true, false) : new Sighting.Missed("why")));
+        EXAMPLES.put(Hang.class, on -> crash().saw(
+                        on ? new Hung("g", "t", SECOND, true, false, Optional.empty()) : CRASHED));
+        EXAMPLES.put(MissingArtifact.class, on -> outage().saw(on ? new NoArtifact("g", "t", 0, 1) : CRASHED));
+        EXAMPLES.put(NomadGivesUp.class, on -> crash().saw(new Crashed("g", "t", 3, true, on)));
+        EXAMPLES.put(RestartPolicy.class, on -> crash().saw(new Crashed("g", "t", 3, true, !on)));
+        EXAMPLES.put(MissedLaunch.class, on -> outage().saw(new Launches(on ? 3 : 0, 0, true)));
+        EXAMPLES.put(DependencyFailure.class, on -> outage().saw(
+                        on ? new MissedCalls("g", "db", "why") : new Sighting.Missed("why")));
+        EXAMPLES.put(Unhealthy.class, on -> crash().with(Flag.UNHEALTHY, on));
+        EXAMPLES.put(HarmfulRelease.class, on -> badRelease().release(Outcome.STOPPED, on ? 2 : 1));
+        EXAMPLES.put(ReleaseOutcome.class, on -> on ? badRelease().release(Outcome.REVERTED, 0) : badRelease());
+        EXAMPLES.put(NoWrites.class, on -> crash().with(Flag.LOGIN_REFUSED, on));
+        EXAMPLES.put(KeptConnections.class, on -> crash().with(Flag.CONNECTION_ENDED, on));
+        EXAMPLES.put(Retry.class, on -> drain().failing(3, on ? 3.05 : 4));
+        EXAMPLES.put(NotBack.class, on -> crash().failing(9, 10).with(Flag.STILL_FAILING, on));
+        EXAMPLES.put(FailedRequests.class, on -> (on ? drain() : crash()).failing(3, 4));
+        EXAMPLES.put(Outage.class, on -> crash().failing(1, on ? 7 : 5));
+        EXAMPLES.put(UnreadyInstance.class, on -> crash().unreadyFor(on ? 5.3 : 4));
+        EXAMPLES.put(TooFewRequests.class, on -> drain().slow(on ? 8 : 2));
+        EXAMPLES.put(FailedPhases.class, on -> update().with(Flag.ROLLOUT).failing(3, on ? 4 : 3));
+        EXAMPLES.put(NotHit.class, on -> crash().with(Flag.SPARED, on));
+        EXAMPLES.put(
+                WorkLost.class, on -> batch().events("t Started, " + (on ? "t Killing, " : "") + "t Terminated=0"));
+        EXAMPLES.put(WorkRepeated.class, on -> batch().events(on ? RUN : "t Started", RUN));
+        EXAMPLES.put(WorkFinished.class, on -> batch().events(on ? "t Started" : RUN, RUN));
+        EXAMPLES.put(NoHealthyInstance.class, on -> (on ? drain() : crash()).with(Flag.NO_REQUESTS, Flag.DOWN));
+        EXAMPLES.put(CannotRestart.class, on -> crash().events(
+                        KILL + (on ? ", t Started, t Terminated=1" : "") + ", t Not Restarting"));
+        EXAMPLES.put(
+                InterruptedStart.class,
+                on -> young(300).job("service", 1).failing(1, 9).maxOutage(on ? 10 : 20));
+        EXAMPLES.put(FileNotes.class, on -> (on ? update() : drain()).group("'Scaling':{'Max':9}"));
+        EXAMPLES.put(LostWrites.class, on -> on ? crash().lostWrites(5) : crash());
+        EXAMPLES.put(LostFiles.class, on -> drain().disks(
+                        replaced(container("old", "/db/" + (on ? "wal a SYNCED" : "db.pid a")), container("new"))));
+        EXAMPLES.put(WritesAtStop.class, on -> drain().disks(
+                        new DiskRecord(Map.of(), List.of(), false, on ? Set.of("/tmp/state") : Set.of(), NONE)));
+        EXAMPLES.put(UnmountedVolume.class, on -> drain().disks(declaring(on ? Set.of("/data") : Set.of())));
+        EXAMPLES.put(IgnoredStopSignal.class, on -> drain().group(task("'KillTimeout':1"))
+                .events("t Killing, t Terminated=" + (on ? 137 : 0)));
+        EXAMPLES.put(TwoAtOnce.class, on -> update().with(Flag.THIRD_COPY, on));
+        EXAMPLES.put(FailedCheck.class, on -> crash().check("..", on ? "x" : "."));
+        EXAMPLES.put(NeedlessReplacement.class, on -> (on ? calm() : drain()).with(Flag.REPLACED));
+        EXAMPLES.put(DuplicateName.class, on -> drain().with(Flag.SAME_NAME).job(on ? "service" : "system", 2));
+        EXAMPLES.put(
+                SlowPowerOn.class, on -> new ExampleRound(Kind.OUTAGE, Trait.CUTS_ALL_POWER).maxOutage(on ? 7 : 9));
+        EXAMPLES.put(LeftOver.class, on -> drain().with(Flag.LEFTOVER, on));
+        EXAMPLES.put(
+                TemplateRestart.class,
+                on -> failed("t Restart Signaled=" + (on ? "Template re-rendered" : "User requested it")));
+        EXAMPLES.put(CheckRestart.class, on -> (on ? crash() : new ExampleRound(Kind.CRASH, Trait.FREEZES_TASK))
+                .failing(1, 9)
+                .events("t Restart Signaled=healthcheck"));
+        EXAMPLES.put(
+                VaultLogin.class,
+                on -> failed("t Killing=" + (on ? "Vault: failed to derive vault token" : "Sent interrupt")));
+        EXAMPLES.put(
+                StaleLease.class,
+                on -> failed("t Setup Failure=" + (on ? "duplicate allocation is not allowed" : "no plugin")));
+        EXAMPLES.put(
+                ChangeScript.class, on -> failed("t Task hook failed=Template failed" + (on ? " to run script" : "")));
+        EXAMPLES.put(
+                EndedBySignal.class, on -> failed("t Signaling=" + (on ? "SIGHUP" : "SIGKILL") + ", t Terminated=129"));
+        EXAMPLES.put(
+                PortTaken.class, on -> failed("t Terminated=1").output(on ? "Address already in use" : "No such file"));
+        EXAMPLES.put(OutOfMemory.class, on -> failed(on ? "t Terminated=OOM Killed" : "t Terminated=1"));
+        EXAMPLES.put(TaskEnded.class, on -> failed(on ? "t Terminated=1" : "t Terminated=OOM Killed"));
+        EXAMPLES.put(NotRestarted.class, on -> failed(on ? "t Not Restarting" : "t Restarting"));
+        EXAMPLES.put(NotPreparedAgain.class, on -> failed((on ? "" : "p Started, ") + "t Started, t Terminated=1")
+                .group(PRESTART));
+        EXAMPLES.put(UncheckedLookup.class, on -> failed("t Started")
+                .group(template(on ? "nomadService" : "service", "noop"))
+                .beside(WEB.replace("'web'", "'api','Provider':'nomad'")));
+        EXAMPLES.put(GroupsOnOneClient.class, on -> drain().failing(3, 4).beside(on ? WEB : DELAY));
+        EXAMPLES.put(
+                SystemUpdate.class, on -> update().failing(3, 4).with(Flag.DOWN).job(on ? "system" : "service", 2));
+        EXAMPLES.put(StaleTemplate.class, on -> drain().with(Flag.STILL_FAILING)
+                .group(template("service", on ? "noop" : "restart")));
+        EXAMPLES.put(EarlyCheck.class, on -> on ? drain().unreadyFor(2) : drain().failing(5, 7));
+        EXAMPLES.put(
+                GroupsUpdatedTogether.class,
+                on -> update().failing(3, 4).beside(WEB).with(Flag.DOWN, on));
+        EXAMPLES.put(BrokenByPrestart.class, on -> update().group(PRESTART)
+                .events(on ? "t Started" : "t Killing", "p Task Setup")
+                .failing(3, 4));
+        EXAMPLES.put(NoWayBack.class, on -> rollback().with(Flag.STILL_FAILING).failing(5, 10, on ? "500" : "timeout"));
+        EXAMPLES.put(StaleReplica.class, on -> crash().lostWrites(5).with(Flag.REPLICA, on));
+        EXAMPLES.put(VolumeUsedTwice.class, on -> update().group("'Volumes':{'data':{'Type':'host'}}")
+                .lostWrites(5)
+                .with(Flag.THIRD_COPY, on));
+        EXAMPLES.put(SplitBrain.class, on -> new ExampleRound(Kind.CRASH, Trait.CUTS_PEERS)
+                .with(Flag.ONE_WRITER)
+                .lostWrites(5)
+                .events(on ? "t Started" : KILL));
+        EXAMPLES.put(OneWriter.class, on -> crash().lostWrites(5).with(Flag.ONE_WRITER, on));
+        EXAMPLES.put(NoQuorum.class, on -> crash().job("service", on ? 2 : 3)
+                .group(task("'Env':{'JOIN':'web.service.consul'}"))
+                .lostWrites(0)
+                .failing(1, 8)
+                .maxOutage(5));
+        EXAMPLES.put(
+                OldPrimaryAddress.class,
+                on -> crash().group(template("service", "noop")).lostWrites(5).with(Flag.REPLICA, on));
+        EXAMPLES.put(StoppedFirst.class, on -> drain().group(
+                        "'Services':[],'Tasks':[{'Name':'p'},{'Name':'t'," + WEB + "," + DELAY + "}]")
+                .events("p Killing, t Killing")
+                .failing(on ? 3 : 7, 8));
+        EXAMPLES.put(CutOff.class, on -> drain().slow(2).failing(3, 4, on ? Requests.CLOSED : "timeout"));
+        EXAMPLES.put(NoLastingStorage.class, on -> crash().group(task("'Driver':'docker'"))
+                .with(Flag.UNHEALTHY)
+                .lostWrites(on ? 5 : 0));
+        EXAMPLES.put(UnsavedWrites.class, on -> crash().lostWrites(5)
+                .disks(on ? declaring(Set.of()) : TestingRound.NO_FILES));
+        EXAMPLES.put(WeakCheck.class, on -> update().check(".x", ".")
+                .events("t Killing", "t Started", on ? "t Started" : "t Terminated=1"));
+        EXAMPLES.put(YoungAllocation.class, on -> young(on ? 300 : 1));
+        EXAMPLES.put(SpareClient.class, on -> drain().group(on ? PORT : DELAY)
+                .events("t Killing", "t Started", "t Started"));
+        EXAMPLES.put(
+                ReleaseSettings.class,
+                on -> badRelease().release(Outcome.STOPPED, 2).job(on ? "service" : "system", 2));
+        EXAMPLES.put(LimitedRestarts.class, on -> new ExampleRound(Kind.CRASH, Trait.USES_UP_ATTEMPTS)
+                .with(Flag.UNHEALTHY)
+                .saw(CRASHED)
+                .job(on ? "system" : "service", 2));
+        EXAMPLES.put(NoShutdownDelay.class, on -> drain().failing(3, 4).group(on ? WEB : DELAY));
+        EXAMPLES.put(OneDatacenter.class, on -> new ExampleRound(Kind.CRASH, Trait.HITS_DATACENTER)
+                .failing(1, 9)
+                .job("service", on ? 2 : 1));
+        EXAMPLES.put(
+                ShortKillTimeout.class,
+                on -> drain().group(DELAY).failing(3, 4).events("t Killing, t Terminated=" + (on ? 137 : 0)));
+        EXAMPLES.put(
+                NoCanary.class, on -> update().job("service", 1).failing(3, 4).group(on ? WEB : STICKY));
+        EXAMPLES.put(ParallelUpdate.class, on -> update().group(STICKY + ",'Update':{'MaxParallel':2}")
+                .failing(3, 3.2)
+                .with(Flag.DOWN, on));
+        EXAMPLES.put(LimitedReschedule.class, on -> crash().with(Flag.UNHEALTHY)
+                .group("'ReschedulePolicy':{'Unlimited':" + !on + "}"));
+        EXAMPLES.put(OneClient.class, on -> drain().failing(1, 9).with(Flag.PINNED, !on));
+        EXAMPLES.put(
+                SecondInstance.class,
+                on -> crash().job("service", 1).failing(1, 9).group(on ? WEB : STICKY));
+        EXAMPLES.put(NoCheck.class, on -> drain().failing(3, 4)
+                .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB));
+        EXAMPLES.put(ShortStagger.class, on -> update().failing(3, 6).job(on ? "system" : "service", 2));
+        EXAMPLES.put(LuckyStop.class, on -> drain().group(on ? WEB : DELAY));
+        EXAMPLES.put(DowntimeParts.class, on -> crash().job("service", on ? 1 : 2)
+                .events(KILL + ", t Started")
+                .failing(0, 9));
+        EXAMPLES.put(LongTimers.class, on -> crash().job("service", 1)
+                .group(WEB.replace("'Type'", "'Interval':10000000000,'Type'"))
+                .events(KILL + ", t Started")
+                .failing(0, 9)
+                .maxOutage(on ? 5 : 60));
+        EXAMPLES.put(OnlyInstance.class, on -> crash().job("service", 1)
+                .group(on ? STICKY : WEB)
+                .events("t Started")
+                .failing(0, 9));
+        EXAMPLES.put(LastEvent.class, on -> failed(on ? "t Started" : "t Terminated=1"));
+        EXAMPLES.put(Pinned.class, on -> (on ? drain() : crash()).with(Flag.PINNED));
+        EXAMPLES.put(MadeUpValue.class, on -> new ExampleRound(Kind.INDIRECT, Trait.MAKES_UP_VALUES)
+                .failing(3, 4)
+                .with(Flag.UNHEALTHY, on));
+        EXAMPLES.put(ImagePull.class, on -> drain().events("t Driver=Downloading image")
+                .with(Flag.UNHEALTHY, on));
+        EXAMPLES.put(
+                ClusterTrouble.class,
+                on -> drain().with(Flag.TROUBLE).failing(3, 4, Requests.CLOSED).lostWrites(on ? 0 : 5));
+        EXAMPLES.put(MissingService.class, on -> (on ? calm() : calm().check(".", ".")).with(Flag.MISSING_SERVICE));
+        EXAMPLES.put(WorkNotChecked.class, on -> crash().events(KILL).beside(on ? DELAY : WEB));
+        EXAMPLES.put(NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
+    }
+
+    /** All classes that are rules, also one that {@link Rules} does not list. {@link OldFile} adds nothing, and has a test of its own. */
+    static Stream<Class<?>> rules() {
+        return new ClassFileImporter()
+                .importPackagesOf(Rule.class).stream()
+                        .<Class<?>>map(JavaClass::reflect)
+                        .filter(type -> Rule.class.isAssignableFrom(type)
+                                && !type.isInterface()
+                                && !type.equals(OldFile.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rules")
+    void fires(Class<?> rule) {
+        Report report = check(rule, true);
+
+        assertThat(report.has(rule))
+                .as("%s among %s", rule.getSimpleName(), report.findings())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("rules")
+    void staysSilent(Class<?> rule) {
+        Report report = check(rule, false);
+
+        assertThat(report.has(rule))
+                .as("%s among %s", rule.getSimpleName(), report.findings())
+                .isFalse();
+    }
+
+    @Test
+    void onlyTheOldFileGetsNoAdvice() {
+        assertThat(rollback().failing(3, 4).verdict().advice()).isEmpty();
+        assertThat(update().failing(3, 4).verdict().advice()).isNotEmpty();
+    }
+
+    @Test
+    void aRuleSupersedesAnotherOnlyForItsOwnPart() {
+        JobTried result = crash().saw(CRASHED)
+                .beside(task(DELAY))
+                .saw(new Crashed("h", "t", 3, true, true))
+                .verdict();
+
+        assertThat(result.findings()).map(Finding::id).containsExactly("restarts", "given-up", "not-restarted");
+    }
+
+    private static Report check(Class<?> rule, boolean fires) {
+        assertThat(EXAMPLES.get(rule)).as("an example for %s", rule).isNotNull();
+        return Rules.check(
+                new RoundFacts(EXAMPLES.get(rule).apply(fires).record()).jobs().get(0));
+    }
+
+    private static ExampleRound calm() {
+        return new ExampleRound(Kind.INDIRECT);
+    }
+
+    private static ExampleRound outage() {
+        return new ExampleRound(Kind.OUTAGE);
+    }
+
+    private static ExampleRound crash() {
+        return new ExampleRound(Kind.CRASH, Trait.KILLS_TASK);
+    }
+
+    private static ExampleRound drain() {
+        return new ExampleRound(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
+    }
+
+    private static ExampleRound update() {
+        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES);
+    }
+
+    private static ExampleRound rollback() {
+        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.GOES_BACK);
+    }
+
+    private static ExampleRound badRelease() {
+        return new ExampleRound(Kind.GRACEFUL, Trait.UPDATES, Trait.BREAKS_RELEASE);
+    }
+
+    private static ExampleRound batch() {
+        return crash().job("batch", 1).group("'Services':[]");
+    }
+
+    private static ExampleRound failed(String events) {
+        return calm().failing(3, 4).events(events);
+    }
+
+    /** A task that has restarted two seconds after its allocation was made. */
+    private static ExampleRound young(int graceSeconds) {
+        String restart = "'Interval':1000000000,'Timeout':1000000000,'CheckRestart':{'Limit':5,'Grace':" + graceSeconds
+                + "000000000},";
+        return crash().group(WEB.replace("'Type'", restart + "'Type'"))
+                .group(task("'RestartPolicy':{'Delay':2000000000}"))
+                .events(KILL + ", t Restarting");
+    }
+
+    private static String task(String fields) {
+        return "'Tasks':[{'Name':'t'," + fields + "}]";
+    }
+
+    private static String template(String function, String mode) {
+        return task("'Templates':[{'EmbeddedTmpl':'{{ " + function + " `api` }}','ChangeMode':'" + mode + "'}]");
+    }
+
+    private static Sighting replaces(String group) {
+        return new Replaced(List.of(TestingGroups.group(group)), NONE);
+    }
+
+    /** No files, in an image that declares these volumes. */
+    private static DiskRecord declaring(Set<String> volumes) {
+        Disk disk = new Disk(container("old").allocation(), Set.of(), Map.of(), List.of(), Map.of(), Set.of(), volumes);
+        return replaced(disk, container("new"));
+    }
+}

@@ -1,0 +1,181 @@
+package io.nonet.trial.internal.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.nonet.observe.Redaction;
+import io.nonet.scenarios.trial.Balancer;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.Impact;
+import io.nonet.trial.internal.round.JobRecord;
+import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
+import io.nonet.trial.internal.round.RoundJson;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.round.ServiceProbe;
+import io.nonet.trial.internal.round.Sighting;
+import io.nonet.trial.internal.round.Sighting.BrokenCalls;
+import io.nonet.trial.internal.round.Sighting.CanaryRequests;
+import io.nonet.trial.internal.round.Sighting.Changed;
+import io.nonet.trial.internal.round.Sighting.Conduct;
+import io.nonet.trial.internal.round.Sighting.Crashed;
+import io.nonet.trial.internal.round.Sighting.Hung;
+import io.nonet.trial.internal.round.Sighting.Launches;
+import io.nonet.trial.internal.round.Sighting.Missed;
+import io.nonet.trial.internal.round.Sighting.MissedCalls;
+import io.nonet.trial.internal.round.Sighting.NoArtifact;
+import io.nonet.trial.internal.round.Sighting.Planned;
+import io.nonet.trial.internal.round.Sighting.PromotedByHand;
+import io.nonet.trial.internal.round.Sighting.RenderedSilently;
+import io.nonet.trial.internal.round.Sighting.Replaced;
+import io.nonet.trial.internal.round.Sighting.Retries;
+import io.nonet.trial.internal.round.Sighting.Sealed;
+import io.nonet.trial.internal.round.Sighting.Shortened;
+import io.nonet.trial.internal.round.Sighting.StillLacking;
+import io.nonet.trial.internal.round.Sighting.StillThere;
+import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
+import io.nonet.trial.internal.round.Sighting.Unmoved;
+import io.nonet.trial.internal.round.Sighting.WithoutConsul;
+import io.nonet.trial.internal.round.TestingGroups;
+import io.nonet.trial.internal.verdict.RoundJudge;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What disturbances record is judged from a round that was saved and read again. */
+class SightingRulesTest {
+    private static final String WEB = "'Services':[{'Name':'web','PortLabel':'http'}]";
+    private static final String PORT = "'Networks':[{'ReservedPorts':[{'Label':'http','Value':80}]}]";
+    private static final Group GROUP = TestingGroups.group(WEB + ",'Tasks':[{'Name':'t'}]");
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Optional<String> NONE = Optional.empty();
+
+    static Stream<Arguments> sightings() {
+        return Stream.of(
+                arguments(new Missed("why"), "note not-shown"),
+                arguments(new Unmoved("g", 1, "client", NONE), "note waits-for-client"),
+                arguments(new Unmoved("g", 1, "client", Optional.of("no room")), "note no-spare-client"),
+                arguments(new StillLacking("client", SECOND, "one"), "failure not-replaced"),
+                arguments(new StillThere("g", "client", SECOND, NONE, NONE), "failure stuck-drain"),
+                arguments(new UnfinishedUpdate("why", false), "failure stuck-update"),
+                arguments(new UnfinishedUpdate("why", true), "note failed-update"),
+                arguments(new Planned("words"), "note plan"),
+                arguments(new PromotedByHand(), "note promoted"),
+                arguments(new CanaryRequests("g", 1, 0, Optional.empty()), "note canary-unused"),
+                arguments(new CanaryRequests("g", 1, 9, Optional.of(Balancer.FABIO)), "note canary-used"),
+                arguments(replaced(WEB, NONE), ""),
+                arguments(replaced(WEB + "," + PORT, NONE), "failure changed-port"),
+                arguments(replaced(WEB.replace("web", "old"), NONE), "failure removed-service"),
+                arguments(replaced(WEB.replace("web", "old") + "," + PORT, Optional.of("web")), ""),
+                arguments(new Shortened("words"), "note short-timers"),
+                arguments(
+                        new Retries("Vault", List.of("task"), false),
+                        "failure template-gave-up, cause limited-retries"),
+                arguments(
+                        new Hung("g", "task t", SECOND, false, false, Optional.empty()),
+                        "failure hangs, cause unwatched-task"),
+                arguments(new Crashed("g", "t", 3, true, false), "note restarts"),
+                arguments(new NoArtifact("g", "t", 0, 1), "note no-artifact"),
+                arguments(new Launches(2, 1, true), "note missed-launch"),
+                arguments(new Retries("Vault", List.of(), true), "note not-shown"),
+                arguments(new Retries("Vault", List.of(), false), ""),
+                arguments(new WithoutConsul(0, SECOND.toNanos()), ""),
+                arguments(new WithoutConsul(0, 3 * SECOND.toNanos()), "failure failed-requests"),
+                arguments(new Changed("a key"), "note changed-value"),
+                arguments(new RenderedSilently(GROUP.origin(), "local/a", "task"), "note stale-value"),
+                arguments(new Sealed(true, false), "note no-token"),
+                arguments(new Sealed(false, false), "note not-shown"),
+                arguments(new MissedCalls("g", "db", "why"), "note not-shown"),
+                arguments(calls(9, 0, false, true, Optional.empty()), "note dependency"),
+                arguments(calls(9, 1, false, true, Optional.empty()), "failure dependency, cause waits-for-dependency"),
+                arguments(calls(9, 0, true, true, Optional.empty()), "failure dependency"),
+                arguments(calls(9, 0, false, false, Optional.empty()), "failure dependency"),
+                arguments(calls(0, 0, false, true, Optional.empty()), "note not-shown"),
+                arguments(calls(9, 0, false, true, Optional.of(SECOND)), "note not-shown"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sightings")
+    void aSavedSightingIsJudged(Sighting sighting, String expected) {
+        RoundRecord saved = RoundJson.read(RoundJson.write(round(sighting), Redaction.PRIVATE_KEYS));
+
+        assertThat(RoundJudge.verdicts(saved).get(0).findings().stream()
+                        .map(finding -> finding.kind() + " " + finding.id())
+                        .collect(Collectors.joining(", ")))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void eachTypeOfSightingIsAmongThem() {
+        assertThat(sightings().<Class<?>>map(row -> row.get()[0].getClass()).distinct())
+                .containsExactlyInAnyOrder(Sighting.class.getPermittedSubclasses());
+    }
+
+    private static Sighting replaced(String group, Optional<String> service) {
+        return new Replaced(List.of(TestingGroups.group(group)), service);
+    }
+
+    /** Each answer of the caller has taken a second. */
+    private static Sighting calls(
+            int requests, int unanswered, boolean restarted, boolean isBack, Optional<Duration> delay) {
+        Conduct caller = new Conduct(
+                GROUP.job(), "g", requests, unanswered, unanswered, SECOND, SECOND, SECOND, false, restarted);
+        return new BrokenCalls("db", "slow", delay, List.of(caller), NONE, isBack);
+    }
+
+    /** An outage in which one request has failed, after two seconds. */
+    private static RoundRecord round(Sighting sighting) {
+        Requests requests = new Requests(
+                ServiceProbe.ofChecks(List.of(GROUP)).get(0),
+                List.of(Requests.withoutInstance(2 * SECOND.toNanos())),
+                0,
+                3 * SECOND.toNanos());
+        GroupRecord seen = new GroupRecord(
+                GROUP,
+                NONE,
+                false,
+                List.of(),
+                List.of(),
+                List.of(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                new DiskRecord(Map.of(), List.of(), false, Set.of(), Optional.empty()));
+        return new RoundRecord(
+                "made-up",
+                Impact.of(Kind.OUTAGE),
+                Limits.DEFAULT,
+                "it took effect",
+                Optional.empty(),
+                Optional.empty(),
+                List.of(new RoundRecord.Traffic(requests, NONE, List.of(), Optional.empty(), NONE, false)),
+                Map.of(),
+                List.of(new JobRecord(
+                        GROUP.job(),
+                        "shop.nomad",
+                        Substitutes.NONE,
+                        List.of(),
+                        List.of(),
+                        List.of(sighting),
+                        NONE,
+                        Duration.ZERO,
+                        List.of(),
+                        List.of(seen),
+                        List.of(),
+                        List.of())),
+                Optional.empty());
+    }
+}
