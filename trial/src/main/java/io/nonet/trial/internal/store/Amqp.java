@@ -177,15 +177,10 @@ final class Amqp implements Protocol {
          */
         @Override
         public Set<Long> read() throws IOException, InterruptedException {
-            try {
-                awaitEarlierReaders();
-            } catch (IOException e) {
-                if (reply(e).filter(reply -> reply.code() == AMQP.NOT_FOUND && reply.isAboutAbsence())
-                        .isPresent()) {
-                    return Set.of();
-                }
-                throw e;
+            if (!hasStore()) {
+                return Set.of();
             }
+            awaitEarlierReaders();
             String mark = "end " + UUID.randomUUID();
             publish(mark).requireTaken();
             BlockingQueue<Optional<Delivery>> deliveries = new LinkedBlockingQueue<>();
@@ -210,6 +205,20 @@ final class Amqp implements Protocol {
                 if (!text.startsWith("end ")) {
                     numbers.add(Long.valueOf(text));
                 }
+            }
+        }
+
+        @Override
+        public boolean hasStore() throws IOException {
+            try {
+                channel.queueDeclarePassive(records.name());
+                return true;
+            } catch (IOException e) {
+                if (reply(e).filter(reply -> reply.code() == AMQP.NOT_FOUND && reply.isAboutAbsence())
+                        .isPresent()) {
+                    return false;
+                }
+                throw e;
             }
         }
 

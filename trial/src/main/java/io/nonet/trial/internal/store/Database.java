@@ -253,6 +253,11 @@ public final class Database implements Store {
         }
 
         @Override
+        public boolean hasStore() throws Failure {
+            return wire.call(session::hasStore);
+        }
+
+        @Override
         public boolean leads() throws Failure {
             return wire.call(session::leads);
         }

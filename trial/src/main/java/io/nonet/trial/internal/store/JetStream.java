@@ -93,7 +93,11 @@ final class JetStream implements Protocol {
          */
         @Override
         public Set<Long> read() throws IOException {
-            if (isMissing()) {
+            if (!hasStore()) {
+                // A member may only lag. The next write finds out, and creates the stream anew if it is lost.
+                if (nats.isInCluster()) {
+                    throw noLeader();
+                }
                 return Set.of();
             }
             Set<Long> numbers = new HashSet<>();
@@ -104,6 +108,16 @@ final class JetStream implements Protocol {
                 fetch(gaps, numbers);
             }
             return numbers;
+        }
+
+        @Override
+        public boolean hasStore() throws IOException {
+            JsonNode info = nats.request(API + "INFO." + stream, "");
+            if (error(info) == NO_STREAM) {
+                return false;
+            }
+            require(info);
+            return true;
         }
 
         /** A leader acknowledges a mark only if it has a majority, and has stored all that came before. */
@@ -150,21 +164,20 @@ final class JetStream implements Protocol {
 
         /**
          * Whether the cluster has no such stream for certain. "Not found" also comes from a server that has not caught up after its
-         * start. So this creates another stream for a moment: a list of names with that one has all older streams too.
+         * start. So this creates another stream for a moment: a list of names with that one has all older streams too. Only for writes.
          */
         private boolean isMissing() throws IOException {
-            JsonNode info = nats.request(API + "INFO." + stream, "");
-            if (error(info) != NO_STREAM) {
-                require(info);
+            if (hasStore()) {
                 return false;
             }
             String witness = stream + "_" + UUID.randomUUID().toString().substring(0, 8);
             create(witness, 1);
-            JsonNode list = require(nats.request(API + "NAMES", "{\"subject\":\"" + subject("*") + "\"}"));
+            JsonNode list = nats.request(API + "NAMES", "{\"subject\":\"" + subject("*") + "\"}");
             nats.request(API + "DELETE." + witness, "");
             wire.renew();
-            List<String> names =
-                    valuesOf(list.path("streams")).map(JsonNode::asText).toList();
+            List<String> names = valuesOf(require(list).path("streams"))
+                    .map(JsonNode::asText)
+                    .toList();
             if (!names.contains(witness)) {
                 throw noLeader();
             }

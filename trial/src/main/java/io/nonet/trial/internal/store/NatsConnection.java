@@ -34,6 +34,7 @@ final class NatsConnection {
     private final String inbox = "_INBOX." + UUID.randomUUID() + ".";
     private long requests;
     private String serverName = "";
+    private boolean isInCluster;
 
     private NatsConnection(Socket socket) throws IOException {
         this.socket = socket;
@@ -65,6 +66,7 @@ final class NatsConnection {
             throw Failure.keepsNothing();
         }
         serverName = server.path("server_name").asText();
+        isInCluster = server.has("cluster");
         if (server.path("tls_required").asBoolean()) {
             throw Failure.rejected("the server requires TLS");
         }
@@ -87,6 +89,10 @@ final class NatsConnection {
 
     String serverName() {
         return serverName;
+    }
+
+    boolean isInCluster() {
+        return isInCluster;
     }
 
     private boolean isSilent() throws IOException {

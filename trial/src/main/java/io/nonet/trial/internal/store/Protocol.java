@@ -44,8 +44,16 @@ interface Protocol {
         /** Returns once the server has acknowledged the record. Creates the table or queue if it is missing. */
         void write(long number) throws Exception;
 
-        /** All records, which stay where they are; none if the table or queue is missing. */
+        /**
+         * All records, which stay where they are; none if the table or queue is missing for certain. It creates nothing, since a proxy
+         * may lead to anybody's server. It may add an end mark to the records' own queue, which only the trial's servers have.
+         */
         Set<Long> read() throws Exception;
+
+        /** See {@link Store.Session#hasStore}. Override it if a read adds a mark. */
+        default boolean hasStore() throws Exception {
+            return read().contains(Store.FIRST);
+        }
 
         /** See {@link Store.Session#leads}. */
         default boolean leads() throws Exception {

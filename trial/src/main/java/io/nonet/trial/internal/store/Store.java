@@ -18,7 +18,7 @@ public interface Store {
     /** Whether this store or a copy of it answers at an address. It writes nothing there. */
     default boolean isAt(InetSocketAddress address) throws IOException {
         try (Session session = logIn(address)) {
-            return session.read(Set.of(FIRST)).contains(FIRST);
+            return session.hasStore();
         }
     }
 
@@ -34,6 +34,11 @@ public interface Store {
 
         /** Those of the wanted records that it has, and perhaps others. */
         Set<Long> read(Set<Long> wanted) throws IOException;
+
+        /** Whether the instance has this store or a copy of it. Changes nothing there. */
+        default boolean hasStore() throws IOException {
+            return read(Set.of(FIRST)).contains(FIRST);
+        }
 
         /** Whether the other instances pass the writes that they take on to this one. */
         default boolean leads() throws IOException {

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JetStreamTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String STREAM = "nonet_1";
+    private static final String IN_CLUSTER = "INFO {\"client_ip\":\"::1\",\"jetstream\":true,\"cluster\":\"c\"}";
 
     private final Server server = new Server();
     private final JetStream protocol = new JetStream();
@@ -69,8 +70,41 @@ class JetStreamTest {
     }
 
     @Test
-    void aMissingStreamHasNoRecordsAndAReadLeavesItMissing() throws Exception {
+    void aSingleServerWithoutTheStreamHasNoRecordsAndIsOnlyAsked() throws Exception {
         assertThat(read()).isEmpty();
+        assertThat(server.published()).singleElement().asString().contains(".INFO.");
+    }
+
+    @Test
+    void aClusterWithoutTheStreamIsOnlyAskedUntilAWriteCreatesIt() throws Exception {
+        server.greeting = IN_CLUSTER;
+
+        assertThat(failure(this::read)).isEqualTo(Failure.Kind.UNAVAILABLE);
+        assertThat(server.published()).singleElement().asString().contains(".INFO.");
+
+        write(8);
+        assertThat(read()).containsExactly(8L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lookingForTheStoreOnlyAsks(boolean isThere) throws Exception {
+        if (isThere) {
+            write(Store.FIRST);
+            server.lines.clear();
+        }
+
+        boolean isFound = inSession(session -> session::hasStore);
+
+        assertThat(isFound).isEqualTo(isThere);
+        assertThat(server.published()).singleElement().asString().contains(".INFO.");
+    }
+
+    @Test
+    void aWriteThatCannotListTheStreamsLeavesNone() {
+        server.listFails = true;
+
+        assertThat(failure(() -> write(1))).isEqualTo(Failure.Kind.UNAVAILABLE);
         assertThat(server.streams).isEmpty();
     }
 
@@ -79,6 +113,7 @@ class JetStreamTest {
     void aStreamThatIsNotKnownYetIsNeitherEmptyNorCreatedAnew(boolean listLags) throws Exception {
         write(7);
         JsonNode settings = server.settings();
+        server.greeting = IN_CLUSTER;
         server.isCatchingUp = true;
         server.listLags = listLags;
 
@@ -205,10 +240,15 @@ class JetStreamTest {
         boolean waitsForALine;
         boolean isCatchingUp;
         boolean listLags;
+        boolean listFails;
         private int sent;
 
         JsonNode settings() {
             return streams.getOrDefault(STREAM, JSON.missingNode());
+        }
+
+        List<String> published() {
+            return lines.stream().filter(line -> line.startsWith("PUB ")).toList();
         }
 
         String everything() {
@@ -270,7 +310,9 @@ class JetStreamTest {
                 streams.remove(name);
                 return "{}";
             } else if (subject.endsWith(".NAMES")) {
-                return JSON.writeValueAsString(Map.of("streams", listLags ? Set.of() : streams.keySet()));
+                return listFails
+                        ? error(10008, 503)
+                        : JSON.writeValueAsString(Map.of("streams", listLags ? Set.of() : streams.keySet()));
             } else if (subject.contains(".MSG.GET.")) {
                 int place = JSON.readTree(body).path("seq").asInt();
                 String data = Base64.getEncoder()
