@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Serial;
 
 /** A call that failed, in Nonet's own words. It has no cause, since the words of a client or server may quote a secret. */
-final class Failure extends IOException {
+public final class Failure extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
 
@@ -56,6 +56,11 @@ final class Failure extends IOException {
 
     static Failure readOnly() {
         return new Failure(Kind.READ_ONLY, "the server is read-only");
+    }
+
+    /** An HTTP server has sent a write elsewhere, as a follower does. */
+    public static Failure redirected(int status) {
+        return new Failure(Kind.READ_ONLY, Integer.toString(status));
     }
 
     static Failure keepsNothing() {

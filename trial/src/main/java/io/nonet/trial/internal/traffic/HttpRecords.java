@@ -8,6 +8,7 @@ import io.nonet.client.consul.Session;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.trial.internal.round.RecordRequests;
 import io.nonet.trial.internal.round.ServiceProbe.Call;
+import io.nonet.trial.internal.store.Failure;
 import io.nonet.trial.internal.store.Store;
 import io.nonet.trial.internal.traffic.ProbeClient.BadAnswer;
 import java.io.IOException;
@@ -152,6 +153,10 @@ final class HttpRecords implements Store {
                 if (response.code() >= 400) {
                     throw new BadAnswer(Integer.toString(response.code()));
                 }
+                // Only 302 and 303 lead to the result of a write. The others ask to send it again elsewhere.
+                if (!response.isSuccessful() && response.code() != 302 && response.code() != 303) {
+                    throw Failure.redirected(response.code());
+                }
                 ServiceRequest read = requests.read();
                 for (MatchResult placeholder : RecordRequests.FROM_ANSWER
                         .matcher(read.path() + read.body())
@@ -166,7 +171,7 @@ final class HttpRecords implements Store {
                 reads.put(number, own);
                 named.put(own, number);
             } catch (IOException e) {
-                throw new BadAnswer(client.reason(e));
+                throw Store.isReadOnly(e) ? e : new BadAnswer(client.reason(e));
             }
         }
 

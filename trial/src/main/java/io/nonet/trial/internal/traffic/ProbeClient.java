@@ -210,6 +210,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
     /** Follows redirects within the instance. One that leads elsewhere is a good answer. */
     private String ask(OkHttpClient client, Request request, int redirects) throws IOException {
         HttpUrl next;
+        Request.Builder again = request.newBuilder();
         try (Response response = client.newCall(request).execute()) {
             String body = response.peekBody(LONGEST_BODY).string();
             // An answer that breaks off is a failure.
@@ -225,8 +226,11 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
             if (next == null || !Objects.equals(next.resolve("/"), url.resolve("/"))) {
                 return body;
             }
+            if (response.code() != 307 && response.code() != 308) {
+                again.get();
+            }
         }
-        return ask(client, request.newBuilder().url(next).get().build(), redirects - 1);
+        return ask(client, again.url(next).build(), redirects - 1);
     }
 
     /** Whether an error is one that a balancer answers itself, for lack of a route or of an instance that answers. */

@@ -92,11 +92,16 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
     @Override
     public Answered request(long start) {
         Optional<Answered> failure = Optional.empty();
-        for (Target target : candidates()) {
+        boolean takesTurns = !hasOneWriter && replicas.isEmpty();
+        for (Target target : takesTurns ? nextTarget.get().stream().toList() : candidates()) {
             try {
                 write(target);
                 return answered(target, start, Optional.empty());
             } catch (IOException e) {
+                if (takesTurns && Store.isReadOnly(e)) {
+                    // The first replica is known now, so this looks for the writer.
+                    return request(start);
+                }
                 if (failure.isEmpty()) {
                     failure = Optional.of(answered(target, start, Optional.of(reason(e))));
                 }
@@ -107,9 +112,6 @@ final class WriteClient implements ServiceTraffic.Client, KeptClients.Connector 
 
     /** Those to try for one record, the likeliest first. */
     private List<Target> candidates() {
-        if (!hasOneWriter && replicas.isEmpty()) {
-            return nextTarget.get().stream().toList();
-        }
         Optional<Target> last = lastWriter;
         return listed.get().stream()
                 .sorted(Comparator.comparing((Target target) -> !last.equals(Optional.of(target)))

@@ -25,15 +25,20 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a server on this computer, which keeps what it gets under the paths of its requests. */
 class HttpRecordsTest {
     private final Map<String, String> kept = new ConcurrentHashMap<>();
+    private final MockWebServer follower = new MockWebServer();
     private HttpServer server;
 
     @BeforeEach
@@ -50,6 +55,7 @@ class HttpRecordsTest {
     @AfterEach
     void stop() {
         server.stop(0);
+        follower.close();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -168,6 +174,48 @@ class HttpRecordsTest {
             }
         }
         assertThat(read).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"301, 0", "302, 1", "303, 1", "304, 0", "307, 0", "308, 0"})
+    void onlyARedirectToTheResultAcknowledgesAWrite(int status, int acknowledged) throws IOException {
+        Ledger ledger = new Ledger(open("PUT /files/{n} hello -> GET /files/{n}"));
+
+        writer(ledger, redirecting(status)).request(0);
+
+        assertThat(ledger.reading().read(List.of(server.getAddress())).acknowledged())
+                .isEqualTo(acknowledged);
+    }
+
+    @Test
+    void aWriteThatAFollowerRedirectsGoesToAnotherInstance() throws IOException {
+        Ledger ledger = new Ledger(open("PUT /files/{n} hello -> GET /files/{n}"));
+
+        assertThat(writer(ledger, redirecting(307), server.getAddress())
+                        .request(0)
+                        .error())
+                .isEmpty();
+
+        assertThat(ledger.reading().read(List.of(server.getAddress()))).isEqualTo(new Ledger.Count(1, 0, 0));
+    }
+
+    private InetSocketAddress redirecting(int status) throws IOException {
+        MockResponse redirect = new MockResponse.Builder()
+                .code(status)
+                .addHeader("Location", "/leader")
+                .build();
+        // The search for a writer may ask it again.
+        follower.enqueue(redirect);
+        follower.enqueue(redirect);
+        follower.start(InetAddress.getLoopbackAddress(), 0);
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), follower.getPort());
+    }
+
+    private static WriteClient writer(Ledger ledger, InetSocketAddress... instances) {
+        List<Target> targets = Stream.of(instances)
+                .map(one -> new Target("node", one.getHostString(), one.getPort()))
+                .toList();
+        return new WriteClient(ledger, Target::socketAddress, () -> targets, () -> 0);
     }
 
     private HttpRecords open(String text) throws IOException {

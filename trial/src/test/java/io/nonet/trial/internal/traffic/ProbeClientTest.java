@@ -83,6 +83,21 @@ class ProbeClientTest {
         assertThat(answer.error().orElse("")).isEqualTo(error);
     }
 
+    @ParameterizedTest
+    @CsvSource({"303, GET", "307, POST", "308, POST"})
+    void followsARedirectWithTheMethodThatItAsksFor(int status, String method) throws Exception {
+        ask(
+                "{'Type':'http','Method':'POST','Path':'/a','Body':'[1]'}",
+                new MockResponse.Builder()
+                        .code(status)
+                        .addHeader("Location", "/a/")
+                        .build(),
+                new MockResponse.Builder().build());
+
+        server.takeRequest();
+        assertThat(server.takeRequest().getMethod()).isEqualTo(method);
+    }
+
     @Test
     void anAnswerThatBreaksOffHasFailed() throws IOException {
         MockResponse cut = new MockResponse.Builder()
