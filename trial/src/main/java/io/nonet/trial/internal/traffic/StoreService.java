@@ -2,6 +2,7 @@ package io.nonet.trial.internal.traffic;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.observe.Timeline;
 import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.ServiceTraffic;
@@ -65,8 +66,17 @@ final class StoreService {
         this.usuallyListed = listed.get().size();
     }
 
-    String task() {
-        return task;
+    /**
+     * The one of these instances that takes the writes of its peers.
+     *
+     * @param targets where an instance gets its writes. Behind a pooler that is not the port which it has registered
+     */
+    Optional<Leader> leader(List<Instance> instances, Function<Instance, List<Target>> targets) {
+        return writer.flatMap(WriteClient::leader)
+                .flatMap(target -> instances.stream()
+                        .filter(one -> targets.apply(one).contains(target))
+                        .findFirst())
+                .map(one -> new Leader(one.allocation(), task));
     }
 
     /** Whether it is a replica, or has several instances. */

@@ -49,6 +49,8 @@ final class Stores implements AutoCloseable {
     private final Map<List<?>, Forwarder> ways = new ConcurrentHashMap<>();
     /** The task behind each probe that was answered in a protocol. */
     private final Map<ServiceProbe, String> servers = new HashMap<>();
+    /** The label of the port that gets the writes; empty for the service's own. */
+    private final Map<StoreService, String> writePorts = new HashMap<>();
     /** The protocol of each service that takes no writes, and may be a replica. */
     private final Map<ServiceProbe, String> readOnly = new LinkedHashMap<>();
     /** Those whose program has a server beside it, which Nonet cannot reach that way. */
@@ -237,6 +239,7 @@ final class Stores implements AutoCloseable {
                     ServiceProbe writing = probe.writing(database.get().protocol());
                     store = Optional.of(
                             new StoreService(writing, database.get().task(), ledger, Optional.of(client), way, listed));
+                    writePorts.put(store.get(), port);
                 }
                 break;
             } catch (Database.Refused e) {
@@ -359,20 +362,15 @@ final class Stores implements AutoCloseable {
 
     /** The allocation of a group that takes the writes of its peers, with its server's task. */
     Optional<Leader> leaderIn(Group group) {
-        for (StoreService store : found.values()) {
-            if (store.probe.reaches(group)) {
-                Optional<Leader> leader = store.writer
-                        .flatMap(WriteClient::leader)
-                        .flatMap(target -> instances(store.probe).stream()
-                                .filter(one -> one.address().equals(target.address()) && one.port() == target.port())
-                                .findFirst()
-                                .map(one -> new Leader(one.allocation(), store.task())));
-                if (leader.isPresent()) {
-                    return leader;
-                }
-            }
-        }
-        return Optional.empty();
+        return found.values().stream()
+                .filter(store -> store.probe.reaches(group))
+                .flatMap(store -> store.leader(instances(store.probe), one -> targetsOf(store, one)).stream())
+                .findFirst();
+    }
+
+    private List<Target> targetsOf(StoreService store, Instance instance) {
+        return targets.listed(store.probe, () -> List.of(instance), requireNonNull(writePorts.get(store)))
+                .get();
     }
 
     /** The port on this computer that leads to an instance. */

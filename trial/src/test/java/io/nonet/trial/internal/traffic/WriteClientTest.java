@@ -3,12 +3,15 @@ package io.nonet.trial.internal.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.nonet.jobs.internal.discovery.Instance;
 import io.nonet.scenarios.workload.Answered;
+import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.store.Ledger;
 import io.nonet.trial.internal.store.TestingStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +52,25 @@ class WriteClientTest {
         store.onlyWriter(THIRD.port());
         assertThat(client.request(0).error()).isEmpty();
         assertThat(client.leader()).contains(THIRD);
+    }
+
+    @Test
+    void theLeaderIsFoundBehindThePortOfItsPooler() throws IOException {
+        store.onlyWriter(SECOND.port());
+        client.findWriters(3);
+        StoreService service = new StoreService(
+                TestingGroups.probe("{'Type':'tcp'}"),
+                "db",
+                client.ledger,
+                Optional.of(client),
+                Target::socketAddress,
+                () -> listed);
+        List<Instance> poolers = listed.stream()
+                .map(server -> new Instance("", "on-" + server.node(), server.node(), server.address(), 6432))
+                .toList();
+
+        assertThat(service.leader(poolers, pooler -> List.of(listed.get(poolers.indexOf(pooler)))))
+                .contains(new Leader("on-b", "db"));
     }
 
     @Test
