@@ -43,16 +43,16 @@ public final class HostImages implements AutoCloseable {
      * @param architecture as Go names it, such as {@code arm64}
      * @param bytes its size as the engine counts it, packed or not
      * @param name by which it was found
-     * @param digests its names with a digest, by which a registry may have it
+     * @param digests its names with a digest, by which a registry may have it. In containerd's store a local build has one, too
      */
     public record Image(String id, String architecture, long bytes, String name, List<String> digests) {
         public Image {
             digests = List.copyOf(digests);
         }
 
-        /** Whether it may have come from a registry. */
-        public boolean isPulled() {
-            return !digests.isEmpty();
+        /** Only if its name is a digest. A pull would move a tag, which may be that of the user's own build. */
+        public boolean mayBePulledAgain() {
+            return name.contains("@");
         }
 
         /** Tells its content from that of all others. In containerd's store the id is that of all its architectures. */
@@ -95,13 +95,16 @@ public final class HostImages implements AutoCloseable {
         }
     }
 
-    /** Empty if the engine has no such image. */
+    /** Empty if the engine has no such image for any architecture. */
     public Optional<Image> find(ImageName name) {
         return find(name.exact());
     }
 
     private Optional<Image> find(String name) {
-        return read("/images/" + name + "/json" + platform()).map(json -> image(name, json));
+        String path = "/images/" + name + "/json";
+        return read(path + platform())
+                .or(() -> architecture.isPresent() ? read(path) : Optional.empty())
+                .map(json -> image(name, json));
     }
 
     /** Finds an image by its id, or the start of that. */

@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -76,13 +77,39 @@ class HostImagesTest {
                 .isInstanceOf(ExportException.class);
     }
 
+    @Test
+    void onlyAnImageThatIsNamedByItsDigestMayBePulledAgain() {
+        String digest = "shop@sha256:" + "a".repeat(64);
+        HostImages host = forArm(request -> new Answer("{\"RepoDigests\": [\"" + digest + "\"]}"));
+
+        assertThat(host.find(SHOP).orElseThrow().mayBePulledAgain()).isFalse();
+        assertThat(host.find(ImageName.parse(digest).orElseThrow())
+                        .orElseThrow()
+                        .mayBePulledAgain())
+                .isTrue();
+    }
+
+    @Test
+    void aTagThatHasOnlyAnotherArchitectureIsNotMissing() {
+        HostImages host = forArm(request ->
+                request.path().contains("arm64") ? new Answer(404, "") : new Answer("{\"Architecture\": \"amd64\"}"));
+
+        assertThat(host.find(SHOP).map(HostImages.Image::architecture)).contains("amd64");
+    }
+
     /** An engine that knows an image only by its name, as containerd's store does if a platform is asked for. */
     private static HostImages containerd(Supplier<String> ids) {
+        return forArm(request -> {
+            assertThat(request.path()).startsWith("/images/shop:latest/").contains("arm64");
+            return new Answer(request.path().contains("/get") ? "the archive" : "{\"Id\": \"" + ids.get() + "\"}");
+        });
+    }
+
+    private static HostImages forArm(Function<DockerHttpClient.Request, Answer> answers) {
         DockerHttpClient engine = new DockerHttpClient() {
             @Override
             public Response execute(Request request) {
-                assertThat(request.path()).startsWith("/images/shop:latest/").contains("arm64");
-                return new Answer(request.path().contains("/get") ? "the archive" : "{\"Id\": \"" + ids.get() + "\"}");
+                return answers.apply(request);
             }
 
             @Override
@@ -111,10 +138,14 @@ class HostImagesTest {
         return new HostImages(engine, Optional.empty()).pull(SHOP, LOGINS, progress::add);
     }
 
-    private record Answer(String text) implements DockerHttpClient.Response {
+    private record Answer(int status, String text) implements DockerHttpClient.Response {
+        Answer(String text) {
+            this(200, text);
+        }
+
         @Override
         public int getStatusCode() {
-            return 200;
+            return status;
         }
 
         @Override

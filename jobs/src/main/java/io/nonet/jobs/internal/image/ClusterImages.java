@@ -136,8 +136,7 @@ public final class ClusterImages {
                 return pullOnClients(name, names, "this computer has no Docker engine", "", architecture);
             }
             HostImages host = engine.get();
-            if (local.filter(image -> !image.isPulled() || runs(image, architecture))
-                    .isEmpty()) {
+            if (local.isEmpty() || (local.get().mayBePulledAgain() && !runs(local.get(), architecture))) {
                 RegistryLogins found = logins.apply(new RegistryLogins(name)).addUsers(System.getenv());
                 Optional<String> error = pull(cluster.timeline(), host, name, found);
                 if (error.isPresent() && local.isEmpty()) {
@@ -339,8 +338,8 @@ public final class ClusterImages {
             throw new MissingImageException(
                     "which is for the architecture " + image.architecture() + "; the clients have " + architecture
                             + ", and emulate no other",
-                    "choose a tag for linux/" + architecture + ", or build one: docker build --platform linux/"
-                            + architecture,
+                    "run docker pull --platform linux/" + architecture + " " + name
+                            + ", choose another tag, or build one: docker build --platform linux/" + architecture,
                     false);
         }
         if (!image.architecture().isEmpty() && !image.architecture().equals(architecture)) {
