@@ -134,6 +134,24 @@ class ImagesIT {
     }
 
     @Test
+    void anImageThatIsUnpackedAheadIsInUseUntilItIsReleased(Cluster cluster) throws IOException, InterruptedException {
+        buildLayers(cluster);
+
+        try (HostImages host = HostImages.open()) {
+            ImageStore.reserve(
+                    host, List.of(host.find(ClusterImages.name(image)).orElseThrow()), () -> assertThat(isInUse())
+                            .isTrue());
+        }
+
+        assertThat(isInUse()).isFalse();
+    }
+
+    private boolean isInUse() {
+        return ImageStore.list().stream()
+                .anyMatch(stored -> stored.name().startsWith(image) && stored.state() == ImageStore.State.USED);
+    }
+
+    @Test
     void aDamagedLayerIsUnpackedAgain(Cluster cluster) throws IOException, InterruptedException {
         Machine client = cluster.machine("node-0");
         buildLayers(cluster);

@@ -74,7 +74,7 @@ public final class ImageStore {
     /**
      * Returns once the store has an image. If the disk is full, it drops all unused images, and tries once more.
      *
-     * @param machines that will use it, and have {@linkplain StoreVolume#isMountedBy mounted the store}; none to unpack it for later
+     * @param machines that will use it, and have {@linkplain StoreVolume#isMountedBy mounted the store}
      * @param progress is told each advance in words
      * @return the path of the archive that their engines load
      * @throws MachineException if the store fails
@@ -82,10 +82,27 @@ public final class ImageStore {
      */
     public static String provide(
             HostImages host, HostImages.Image image, List<Machine> machines, Consumer<String> progress) {
+        List<String> users =
+                machines.stream().map(machine -> ((InContainer) machine).id()).toList();
+        return provideFor(host, image, users, progress);
+    }
+
+    /** Unpacks images for machines that do not exist yet, and keeps them in use until an action has ended. Fails as {@link #provide} does. */
+    public static void reserve(HostImages host, List<HostImages.Image> images, Runnable meanwhile) {
+        // This container only claims them. One that unpacks an image locks it until it ends.
+        open(holder -> {
+            images.forEach(image -> provideFor(host, image, List.of(holder.container.id()), words -> {}));
+            meanwhile.run();
+            return true;
+        });
+    }
+
+    private static String provideFor(
+            HostImages host, HostImages.Image image, List<String> users, Consumer<String> progress) {
         long limit = limit(System.getenv());
         for (boolean mayRepeat = true; ; mayRepeat = false) {
             try {
-                return open(store -> store.keep(host, image, machines, limit, progress));
+                return open(store -> store.keep(host, image, users, limit, progress));
             } catch (MachineException | ExportException e) {
                 boolean isFull = PullError.of(image.name(), String.valueOf(e.getMessage())) == PullError.FULL_DISK;
                 // This also removes what the attempt has left.
@@ -98,10 +115,10 @@ public final class ImageStore {
     }
 
     private String keep(
-            HostImages host, HostImages.Image image, List<Machine> machines, long limit, Consumer<String> progress) {
+            HostImages host, HostImages.Image image, List<String> users, long limit, Consumer<String> progress) {
         String folder = StoreVolume.FOLDER + "/images/" + image.key();
         List<String> claim = new ArrayList<>(List.of(image.key(), image.name(), container.id()));
-        machines.forEach(machine -> claim.add(((InContainer) machine).id()));
+        claim.addAll(users);
         if (!awaitTurn(claim, image, progress).equals("whole")) {
             String archive = folder + "/work/archive";
             host.save(image, progress, stream -> container.unpack(stream, archive));

@@ -12,6 +12,7 @@ import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.observe.Timeline;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** The images that tasks name, as far as that needs no cluster. */
 public final class TaskImages {
@@ -56,9 +57,10 @@ public final class TaskImages {
      * Begins to unpack those images of these jobs that the user's engine has, and returns at once. {@link ClusterImages} waits for that,
      * and says what is wrong if it fails.
      *
+     * @param ended the store keeps the images until this is released
      * @throws EnvironmentUnusableException if the user's limit for the store is wrong
      */
-    public static void unpackAhead(List<JobModel> jobs) {
+    public static void unpackAhead(List<JobModel> jobs, Semaphore ended) {
         List<ImageName> names = names(jobs).stream()
                 .flatMap(text -> ImageName.parse(text).stream())
                 .toList();
@@ -66,15 +68,17 @@ public final class TaskImages {
             return;
         }
         var unused = ImageStore.limit(System.getenv());
-        Thread thread = new Thread(() -> unpack(names), "nonet-unpack");
+        Thread thread = new Thread(() -> unpack(names, ended), "nonet-unpack");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private static void unpack(List<ImageName> names) {
+    private static void unpack(List<ImageName> names, Semaphore ended) {
         try (HostImages host = HostImages.open()) {
-            for (ImageName name : names) {
-                host.find(name).ifPresent(image -> ImageStore.provide(host, image, List.of(), words -> {}));
+            List<HostImages.Image> images =
+                    names.stream().flatMap(name -> host.find(name).stream()).toList();
+            if (!images.isEmpty()) {
+                ImageStore.reserve(host, images, ended::acquireUninterruptibly);
             }
         } catch (RuntimeException expected) {
             // The cluster tries the same, and tells the error.

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
@@ -55,6 +56,7 @@ public final class TrialRunner {
     private final List<String> jobs;
     private final TrialDisplay progress;
     private final List<RecordedCluster> clusters = new ArrayList<>();
+    private final Semaphore ended = new Semaphore(0);
 
     /** Prepares a trial that removes the clusters which it launches. */
     public TrialRunner(Host host, Frontend frontend, FittedJob fitted) {
@@ -112,9 +114,11 @@ public final class TrialRunner {
             var unused = host.engine().get().prepareTraefik(host::say);
         }
         if (running.isEmpty()) {
-            TaskImages.unpackAhead(ParsedJobs.running(fitted.parsed().ofAllVersions(), request.onlyStarts()).stream()
-                    .map(AdaptedJob::model)
-                    .toList());
+            TaskImages.unpackAhead(
+                    ParsedJobs.running(fitted.parsed().ofAllVersions(), request.onlyStarts()).stream()
+                            .map(AdaptedJob::model)
+                            .toList(),
+                    ended);
         }
     }
 
@@ -140,6 +144,7 @@ public final class TrialRunner {
             }
             return outcome;
         } finally {
+            ended.release();
             close(ofAll);
         }
     }
