@@ -67,6 +67,10 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcpg-jdk18on</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
         </dependency>
@@ -202,6 +206,7 @@
                                     </sequential>
                                 </macrodef>
                                 <unsign name="bcprov-jdk18on" />
+                                <unsign name="bcpg-jdk18on" />
                                 <unsign name="bcpkix-jdk18on" />
                                 <unsign name="bcutil-jdk18on" />
                                 <!-- The script nonet builds the program again if a source file is newer than this file. -->

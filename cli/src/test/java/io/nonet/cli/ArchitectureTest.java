@@ -31,10 +31,18 @@ class ArchitectureTest {
             .dependOnClassesThat(belongToAnyOf(FileDescriptor.class));
 
     @ArchTest
-    static final ArchRule containersAndCryptographyAreOthersBusiness = noClasses()
+    static final ArchRule containersAndHttpAreOthersBusiness = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "org.bouncycastle..", "okhttp3..");
+            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "okhttp3..");
+
+    @ArchTest
+    static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses()
+            .that()
+            .doNotHaveSimpleName("PgpKey")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..");
 
     @ArchTest
     static final ArchRule environmentIsReadInOnePlace = noClasses()

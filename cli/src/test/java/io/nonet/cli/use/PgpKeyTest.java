@@ -10,6 +10,7 @@ import java.security.SignatureException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.bouncycastle.openpgp.PGPPublicKey;
 import org.junit.jupiter.api.Test;
 
 class PgpKeyTest {
@@ -62,7 +63,8 @@ class PgpKeyTest {
     @Test
     void readsHashicorpsKeyAndItsThreeSubkeysFromBothBlocks() {
         assertThat(hashicorp.keys()).hasSize(8);
-        assertThat(hashicorp.keys().stream().distinct()).hasSize(4);
+        assertThat(hashicorp.keys().stream().map(PGPPublicKey::getKeyID).distinct())
+                .hasSize(4);
     }
 
     private static byte[] list(int number) {
