@@ -25,6 +25,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** Architecture rules for all modules. Each module includes them with {@code ArchTests.in(HouseRules.class)} and adds its own. */
 public final class HouseRules {
+    /** The public classes that start a trial, a control or a dry run. */
+    public static final DescribedPredicate<JavaClass> TRIAL_FACADE =
+            describe("are the facade of a trial", type -> type.getName()
+                    .matches("io\\.nonet\\.scenarios\\.trial\\.(Trial|Control|DryRun)(\\$.*)?"));
+
     @ArchTest
     public static final ArchRule packagesHaveNoCycles = slices().matching("io.nonet.(**)")
             .should()
@@ -37,11 +42,8 @@ public final class HouseRules {
             .ignoreDependency(
                     JavaClass.Predicates.resideInAPackage("io.nonet.docker"),
                     JavaClass.Predicates.resideInAPackage("io.nonet.docker.internal"))
-            // The same for a trial: its public types lead to its parts, which take the public values, such as a
-            // disturbance.
-            .ignoreDependency(
-                    JavaClass.Predicates.resideInAPackage("io.nonet.scenarios.trial"),
-                    JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
+            // The facade of a trial shares its package with the public values that the parts take.
+            .ignoreDependency(TRIAL_FACADE, JavaClass.Predicates.resideInAPackage("io.nonet.trial.internal.."));
 
     @ArchTest
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));

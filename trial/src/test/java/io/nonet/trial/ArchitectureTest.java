@@ -1,5 +1,6 @@
 package io.nonet.trial;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +29,20 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule momentsComeFromTheTimeline = HouseRules.momentsComeFromTheTimeline;
+
+    @ArchTest
+    static final ArchRule onlyTheFacadeLeadsToTheParts = noClasses()
+            .that(not(HouseRules.TRIAL_FACADE))
+            .and()
+            .resideInAPackage("io.nonet.scenarios.trial")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.nonet.trial.internal..");
+
+    /** With the rule above, no part reaches the facade or another part through a public value. */
+    @ArchTest
+    static final ArchRule nothingLeadsBackToTheFacade =
+            noClasses().that(not(HouseRules.TRIAL_FACADE)).should().dependOnClassesThat(HouseRules.TRIAL_FACADE);
 
     /** So a saved round can be judged again in milliseconds. */
     @ArchTest

@@ -2,7 +2,6 @@ package io.nonet.scenarios.trial;
 
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.topology.Topology;
-import io.nonet.trial.internal.disturb.Disturber;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +106,7 @@ public enum Disturbance {
 
     /** What it needs and a topology lacks, such as {@code 2 nomad-clients}: a client to move to, or servers that elect another leader. */
     public Optional<String> lackIn(Topology topology) {
-        return Disturber.of(this).lackIn(topology);
+        return NodeNeeds.lack(this, topology);
     }
 
     /**

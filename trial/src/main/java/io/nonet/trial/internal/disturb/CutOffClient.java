@@ -1,22 +1,15 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.TaskPartition;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
-import java.util.Optional;
 
 /** Cuts a client and its tasks off from everything until the jobs run elsewhere. */
 final class CutOffClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.spareClient(topology);
     }
 
     @Override

@@ -74,11 +74,6 @@ public interface Disturber {
      */
     void run(Stage stage);
 
-    /** The nodes that it needs and a topology lacks, such as {@code 2 nomad-clients}; see {@link NodeNeeds}. */
-    default Optional<String> lackIn(Topology topology) {
-        return Optional.empty();
-    }
-
     /** Whether it would show something else with fewer servers, or with those of Consul and Nomad on the same machines. */
     default boolean needsAllServers() {
         return false;

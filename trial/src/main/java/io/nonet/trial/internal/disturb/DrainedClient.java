@@ -1,21 +1,14 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
-import java.util.Optional;
 
 /** Drains a client, as an operator does. */
 final class DrainedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.DRAINS, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.secondClient(topology);
     }
 
     @Override

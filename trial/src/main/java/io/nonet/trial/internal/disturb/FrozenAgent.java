@@ -2,22 +2,15 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
-import java.util.Optional;
 
 /** Freezes a client's Nomad agent until the jobs run elsewhere. */
 final class FrozenAgent implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.spareClient(topology);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.DiskFault;
 import io.nonet.cluster.Service;
-import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
@@ -16,11 +15,6 @@ final class FullDisk implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.quorumWithoutOne(topology, Agent.CONSUL);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.NetworkFault;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -14,11 +13,6 @@ final class IsolatedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.GRACEFUL, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.spareClient(topology);
     }
 
     @Override

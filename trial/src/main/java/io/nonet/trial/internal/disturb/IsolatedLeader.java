@@ -20,11 +20,6 @@ record IsolatedLeader(Agent agent) implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.quorumWithoutOne(topology, agent);
-    }
-
-    @Override
     public boolean needsAllServers() {
         return true;
     }

@@ -24,11 +24,6 @@ final class IsolatedMember implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.clientsApart(topology);
-    }
-
-    @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return Disturber.unlessAny(
                 groups, new Members(groups)::hasPeers, "no instances of a service look each other up");

@@ -1,21 +1,14 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Trait;
-import java.util.Optional;
 
 /** Cuts the power of a client until the jobs run elsewhere. */
 final class LostClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.TAKES_CLIENT_AWAY);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.spareClient(topology);
     }
 
     @Override

@@ -26,11 +26,6 @@ final class LostConsul implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.consul(topology);
-    }
-
-    @Override
     public boolean needsShortTimers() {
         return true;
     }

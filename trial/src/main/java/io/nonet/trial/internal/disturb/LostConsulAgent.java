@@ -19,11 +19,6 @@ final class LostConsulAgent implements AgentLoss {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.consul(topology).or(() -> NodeNeeds.quorumWithoutAClient(topology));
-    }
-
-    @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return Disturber.unlessConsulIsUsed(groups);
     }

@@ -21,11 +21,6 @@ final class LostDatagrams implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.consul(topology).or(() -> NodeNeeds.quorumWithoutAClient(topology));
-    }
-
-    @Override
     public boolean needsAllServers() {
         return true;
     }

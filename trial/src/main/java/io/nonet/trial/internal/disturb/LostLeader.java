@@ -19,11 +19,6 @@ record LostLeader(Agent agent) implements AgentLoss {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.quorumWithoutOne(topology, agent);
-    }
-
-    @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return agent == Agent.CONSUL ? Disturber.unlessConsulIsUsed(groups) : Optional.empty();
     }

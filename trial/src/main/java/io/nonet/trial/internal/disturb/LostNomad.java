@@ -31,11 +31,6 @@ final class LostNomad implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.clientsThatAreNoServers(topology);
-    }
-
-    @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return Disturber.unlessAny(
                 groups,

@@ -1,7 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -15,11 +14,6 @@ final class RebootedClient implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.CRASH, Trait.HITS_CLIENT, Trait.ENDS_TASKS);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.quorumWithoutAClient(topology);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
@@ -24,11 +23,6 @@ final class RestartedAgent implements Disturber {
     @Override
     public Impact impact() {
         return Impact.of(Kind.INDIRECT);
-    }
-
-    @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.quorumWithoutAClient(topology);
     }
 
     @Override

@@ -16,11 +16,6 @@ final class SealedVaultDrain implements Disturber {
     }
 
     @Override
-    public Optional<String> lackIn(Topology topology) {
-        return NodeNeeds.secondClient(topology);
-    }
-
-    @Override
     public Optional<String> whyPointless(Topology topology, List<Group> groups) {
         return Disturber.unlessAny(
                 groups, SealedVaultDrain::needsANewToken, "no task that a drain would move uses Vault");

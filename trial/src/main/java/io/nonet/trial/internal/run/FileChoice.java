@@ -24,7 +24,7 @@ public final class FileChoice {
                     .max(Comparator.comparing(Occasion::isDefault))
                     .filter(any ->
                             TrialPlan.whyPointless(disturber, topology, groups).isEmpty())
-                    .map(found -> disturber.lackIn(topology).isPresent() ? new Occasion(found.reason(), false) : found)
+                    .map(found -> one.lackIn(topology).isPresent() ? new Occasion(found.reason(), false) : found)
                     .ifPresent(found -> occasions.put(one, found));
         }
     }

@@ -45,7 +45,7 @@ public final class Shapes {
         return keepsServers
                 ? lean
                 : Stream.of(withServers(lean, 1), withServers(lean, 3))
-                        .filter(small -> disturbers.stream()
+                        .filter(small -> disturbances.stream()
                                 .allMatch(one -> one.lackIn(small).equals(one.lackIn(full))))
                         .findFirst()
                         .orElse(lean);

@@ -68,7 +68,7 @@ public record TrialPlan(List<Disturbance> runs, List<Skip> skips) {
         List<Skip> skips = new ArrayList<>();
         for (Disturbance one : selection.all()) {
             Disturber disturber = Disturber.of(one);
-            Optional<String> lack = disturber.lackIn(topology);
+            Optional<String> lack = one.lackIn(topology);
             lack.map(nodes -> "it needs " + nodes)
                     .or(() -> Optional.of("no old version was given (--from)")
                             .filter(any -> Selection.OF_RELEASE.contains(one) && !selection.hasOldVersion()))

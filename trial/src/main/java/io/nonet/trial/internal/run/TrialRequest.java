@@ -6,7 +6,6 @@ import io.nonet.observe.Redaction;
 import io.nonet.scenarios.trial.Balancer;
 import io.nonet.scenarios.trial.JobCheck;
 import io.nonet.scenarios.trial.ServiceRequest;
-import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
@@ -27,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All that a user chooses for a trial, whether by options, in {@code nonet.yaml} or by a {@link Trial}, which says what each means.
+ * All that a user chooses for a trial, whether by options, in {@code nonet.yaml} or by a {@code Trial}, which says what each means.
  *
  * @param oldFiles the old versions of some of the jobs, from which they are released
  * @param foundInFolder the names of the files that nobody has named. A batch job among them is left out without harm to the verdict

@@ -13,7 +13,6 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
-import io.nonet.scenarios.trial.Trial;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
@@ -63,7 +62,7 @@ public final class TrialRun {
             Substitutes substitutes) {}
 
     /**
-     * See {@link Trial#run(List)}.
+     * See {@code Trial.run(List)}.
      *
      * @param parser gives the jobs on a cluster
      */
