@@ -47,7 +47,7 @@ public record Recipe(Program program, List<String> placeholders, List<String> li
 
     /** Whether a text is such a command. Wherever that has a word with a file of values, more such words may follow. */
     public static boolean isOne(String command) {
-        return command.startsWith("set -e\nplaceholders=");
+        return command.matches("(?s)(?:#[^\n]*+\n)*+set -e\n(?:placeholders=|pack=\\$\\(dirname -- ).*");
     }
 
     /** A command of one line that prints the job of a template, with a placeholder for each value. */

@@ -102,7 +102,7 @@ final class ChangedInputs {
     /** A comment names no file. Nor does a bare word in a command of Nonet's own: {@code terraform} is a program, and not that folder. */
     private static String withoutOtherWords(String command) {
         String code = command.replaceAll("(?m)^#.*\\n?", "");
-        return Recipe.isOne(code) ? code.replaceAll("(?<![\\w./*?${-])[a-z][\\w-]*+(?![./*?])", "") : code;
+        return Recipe.isOne(code) ? code.replaceAll("'s/|(?<![\\w./*?${-])[a-z][\\w-]*+(?![./*?])", "") : code;
     }
 
     /** By {@code file()} and its like. A folder that it may read does not stand for the other jobs in it. */
