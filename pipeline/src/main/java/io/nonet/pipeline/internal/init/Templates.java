@@ -13,7 +13,7 @@ import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.TemplateInputs;
 import io.nonet.pipeline.internal.terraform.HclText;
 import io.nonet.pipeline.internal.terraform.ModuleExcerpt;
-import io.nonet.pipeline.internal.terraform.TemplateUse;
+import io.nonet.pipeline.internal.terraform.TerraformCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -40,13 +40,13 @@ final class Templates {
 
     private final Sources sources;
     private final ValueFiles values;
-    private final List<TemplateUse> uses;
+    private final TerraformCode terraform;
     private final Map<String, String> environment;
 
     Templates(Sources sources, Map<String, String> environment) {
         this.sources = sources;
         this.values = new ValueFiles(sources);
-        this.uses = TemplateUse.in(sources);
+        this.terraform = new TerraformCode(sources);
         this.environment = environment;
     }
 
@@ -56,7 +56,7 @@ final class Templates {
         if (name.endsWith(".tpl") && Files.exists(pack(file).resolve("metadata.hcl"))) {
             return Optional.of(TemplateLanguage.PACK);
         }
-        if (TemplateUse.of(file, uses).isPresent()) {
+        if (!terraform.calls(file).isEmpty()) {
             return Optional.of(TemplateLanguage.TERRAFORM);
         }
         String text = Sources.text(file);
@@ -127,14 +127,14 @@ final class Templates {
     private Recipe terraform(List<Path> templates, ObjectNode gaps, List<String> reads) {
         Set<String> lacking = new HashSet<>();
         for (Path template : templates) {
-            Optional<TemplateUse> use = TemplateUse.of(template, uses);
-            if (use.isEmpty()) {
+            List<TerraformCode.Call> calls = terraform.calls(template);
+            if (calls.isEmpty()) {
                 return Recipe.terraform(Program.terraform(environment), gaps);
             }
-            ModuleExcerpt excerpt = new ModuleExcerpt(sources, use.get(), template);
+            ModuleExcerpt excerpt = calls.get(0).excerpt();
             names(gaps).stream().filter(excerpt::lacks).forEach(lacking::add);
-            reads.add(Globs.in(sources.name(use.get().module()), "*.{tf,tfvars}"));
-            reads.addAll(patterns(named(excerpt.text(), List.of(use.get().module()))));
+            reads.add(Globs.in(sources.name(excerpt.folders().get(0)), "*.{tf,tfvars}"));
+            reads.addAll(patterns(named(excerpt.text(), excerpt.folders())));
         }
         return Recipe.terraformCall(Program.terraform(environment), gaps.retain(lacking));
     }

@@ -33,8 +33,10 @@ public final class ModuleExcerpt {
     private static final int MOST_STEPS = 200;
 
     private final TerraformModule module;
-    private final Path template;
+    /** The folder in which Terraform runs. Relative paths start there. */
+    private final Path root;
 
+    private final Path template;
     private final Map<String, String> locals;
 
     private final Map<String, String> declarations = new TreeMap<>();
@@ -43,15 +45,17 @@ public final class ModuleExcerpt {
     private boolean hasUnknownNames;
     private int steps;
 
-    public ModuleExcerpt(Sources sources, TemplateUse use, Path template) {
-        this(TerraformModule.read(sources, use.module()), use, template);
-    }
-
-    ModuleExcerpt(TerraformModule module, TemplateUse use, Path template) {
+    ModuleExcerpt(TerraformModule module, Path root, TemplateUse use, Path template) {
         this.module = module;
+        this.root = root;
         this.template = template;
         locals = module.entriesOf("locals");
         values = values(use.values());
+    }
+
+    /** Where its paths start: first the folder of its module, then that in which Terraform runs. */
+    public List<Path> folders() {
+        return List.of(module.folder(), root);
     }
 
     /** Whether a variable of the template may need a placeholder. */
@@ -79,11 +83,13 @@ public final class ModuleExcerpt {
         String code = String.join("", declarations.values()) + "locals {\nnonet_values = " + values + "\n}\n";
         Files.writeString(
                 target.resolve("main.tf"),
-                code.replaceAll("\\bpath\\.(module|root|cwd)\\b", "local.nonet_folder")
+                code.replaceAll("\\bpath\\.module\\b", "local.nonet_folder")
+                                .replaceAll("\\bpath\\.(root|cwd)\\b", "local.nonet_root")
                                 .replaceAll(
                                         "\\b((?:template)?file\\w{0,20}\\(\\s*+\")(?![$/~])",
-                                        "$1\\${local.nonet_folder}/")
-                        + "locals {\nnonet_folder = " + literal(module.folder()) + "\nnonet_guesses = "
+                                        "$1\\${local.nonet_root}/")
+                        + "locals {\nnonet_folder = " + literal(module.folder()) + "\nnonet_root = " + literal(root)
+                        + "\nnonet_guesses = "
                         + escaped(Gaps.of(TemplateLanguage.TERRAFORM, Sources.text(template))) + "\n}\n"
                         + "variable \"placeholders\" {\ntype = any\ndefault = {}\n}\n");
         Files.writeString(

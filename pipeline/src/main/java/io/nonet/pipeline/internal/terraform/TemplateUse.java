@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,19 +19,21 @@ import java.util.stream.Stream;
  * A call of {@code templatefile}, or a data source {@code template_file}.
  *
  * @param module the folder of its file
+ * @param roots the folders in which Terraform runs for that module
  * @param block the name of the block that has it
  * @param path the expression of the template's path
  * @param values the expression of the template's variables
  */
-public record TemplateUse(Path module, String block, String path, String values) {
+record TemplateUse(Path module, List<Path> roots, String block, String path, String values) {
     private static final Pattern CALL = Pattern.compile("(?m)^[ \\t]*+(?:#|//).*|\\b(templatefile) *+\\(");
     private static final int MOST_IN_BLOCK = 50;
     private static final int LONGEST_PATH = 300;
 
-    public static List<TemplateUse> in(Sources sources) {
+    static List<TemplateUse> in(Sources sources, Function<Path, List<Path>> rootsOf) {
         List<TemplateUse> uses = new ArrayList<>();
         for (Path file : sources.in(sources.root, ".*\\.tf")) {
             Path module = requireNonNull(file.getParent());
+            List<Path> roots = rootsOf.apply(module);
             HclText.entries(Sources.text(file)).forEach((name, body) -> {
                 if (name.startsWith("data template_file ")) {
                     Map<String, String> source = HclText.entries(body);
@@ -39,7 +42,7 @@ public record TemplateUse(Path module, String block, String path, String values)
                         HclText.arguments(template, template.indexOf("file(") + "file(".length()).stream()
                                 .limit(1)
                                 .forEach(path -> uses.add(new TemplateUse(
-                                        module, name, path, object(source.getOrDefault("vars", "{}")))));
+                                        module, roots, name, path, object(source.getOrDefault("vars", "{}")))));
                     }
                 }
                 CALL.matcher(body)
@@ -49,7 +52,7 @@ public record TemplateUse(Path module, String block, String path, String values)
                         .map(call -> HclText.arguments(body, call.end()))
                         .filter(arguments -> arguments.size() == 2)
                         .forEach(arguments ->
-                                uses.add(new TemplateUse(module, name, arguments.get(0), arguments.get(1))));
+                                uses.add(new TemplateUse(module, roots, name, arguments.get(0), arguments.get(1))));
             });
         }
         return uses;
@@ -61,10 +64,10 @@ public record TemplateUse(Path module, String block, String path, String values)
     }
 
     /** The first that names a template, or else that in the nearest folder above it whose computed path fits. */
-    public static Optional<TemplateUse> of(Path template, List<TemplateUse> uses) {
+    private static Optional<TemplateUse> of(Path template, List<TemplateUse> uses) {
         return uses.stream()
                 .filter(use -> use.fits(template))
-                .min(Comparator.comparing((TemplateUse use) -> use.fromModule().contains("${"))
+                .min(Comparator.comparing((TemplateUse use) -> use.relativePath().contains("${"))
                         .thenComparing(use -> -use.module.getNameCount())
                         .thenComparing(use -> -use.ending().length()));
     }
@@ -77,28 +80,37 @@ public record TemplateUse(Path module, String block, String path, String values)
                 .distinct()
                 .forEach(use -> {
                     int number = counts.merge(List.of(use.module, use.block), 1, Integer::sum);
-                    all.add(
-                            number == 1
-                                    ? use
-                                    : new TemplateUse(
-                                            use.module, "call " + number + " in " + use.block, use.path, use.values));
+                    String block = number == 1 ? use.block : "call " + number + " in " + use.block;
+                    all.add(new TemplateUse(use.module, use.roots, block, use.path, use.values));
                 });
         return all;
     }
 
     /** Whether its path is that of a file, and is not computed. */
     boolean names(Path file) {
-        return fits(file) && !fromModule().contains("${");
+        return fits(file) && !relativePath().contains("${");
+    }
+
+    /** The first of these roots from which its path leads to a template. */
+    Optional<Path> rootFor(Path template, List<Path> candidates) {
+        boolean startsAtRoot = !path.startsWith("\"${") || path.matches("\"\\$\\{path\\.(root|cwd)}.*");
+        return candidates.stream()
+                .filter(root -> (startsAtRoot && leadsTo(template, root)) || leadsTo(template, module))
+                .findFirst();
     }
 
     private boolean fits(Path template) {
+        return rootFor(template, roots).isPresent();
+    }
+
+    private boolean leadsTo(Path template, Path folder) {
         if (!path.matches("\"\\P{Cc}{1," + LONGEST_PATH + "}\"")) {
             return false;
         }
-        String named = fromModule();
+        String named = relativePath();
         if (!named.contains("${")) {
-            // In a module that another calls, a path without path.module starts at that other one.
-            return module.resolve(named).normalize().equals(template)
+            // A path without path.module may start at a root that is not in this repository.
+            return folder.resolve(named).normalize().equals(template)
                     || (template.startsWith(module)
                             && !path.contains("path.module")
                             && named.contains("/")
@@ -107,16 +119,16 @@ public record TemplateUse(Path module, String block, String path, String values)
         String start = named.substring(0, named.indexOf("${"));
         return template.toString()
                         .startsWith(
-                                module.resolve(start).normalize() + (start.isEmpty() || start.endsWith("/") ? "/" : ""))
+                                folder.resolve(start).normalize() + (start.isEmpty() || start.endsWith("/") ? "/" : ""))
                 && template.toString().endsWith(ending())
                 && !(start.isEmpty() && ending().isEmpty());
     }
 
-    private String fromModule() {
+    private String relativePath() {
         return path.substring(1, path.length() - 1).replaceFirst("^\\$\\{path\\.\\w++}/", "");
     }
 
     private String ending() {
-        return fromModule().substring(fromModule().lastIndexOf('}') + 1);
+        return relativePath().substring(relativePath().lastIndexOf('}') + 1);
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.pipeline.internal.host.Sources;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,13 +22,23 @@ public final class TerraformCode {
     private final Sources sources;
     private final List<TemplateUse> uses;
     private final Map<Path, TerraformModule> modules = new TreeMap<>();
+    /** By the folder of the module that they call. */
+    private final Map<Path, List<Caller>> callers = new HashMap<>();
+
+    private record Caller(TerraformModule module, String block) {}
 
     public TerraformCode(Sources sources) {
         this.sources = sources;
-        this.uses = TemplateUse.in(sources);
         sources.in(sources.root, ".*\\.tf")
                 .forEach(file -> modules.computeIfAbsent(
                         file.resolveSibling(""), folder -> TerraformModule.read(sources, folder)));
+        for (TerraformModule module : modules.values()) {
+            for (String block : module.blocksOf("module").toList()) {
+                module.sourceOf(block).ifPresent(source -> callers.computeIfAbsent(source, any -> new ArrayList<>())
+                        .add(new Caller(module, block)));
+            }
+        }
+        this.uses = TemplateUse.in(sources, this::rootsOf);
     }
 
     /**
@@ -55,18 +66,18 @@ public final class TerraformCode {
             TerraformModule own = requireNonNull(modules.get(use.module()));
             String name = calls.isEmpty() ? "" : nameOf(own, use.block());
             List<Call> ofCallers = new ArrayList<>();
-            for (TerraformModule caller : modules.values()) {
-                caller.blocksOf("module")
-                        .filter(block -> isCallOf(own, caller, block))
-                        .forEach(block -> ofCallers.addAll(inEachEnvironment(
-                                caller,
-                                joined(name, nameOf(caller, block)),
-                                own.calledBy(caller, block).wrongArgument(),
-                                root -> new ModuleExcerpt(own.calledBy(root, block), use, template))));
+            for (Caller caller : callers.getOrDefault(own.folder(), List.of())) {
+                use.rootFor(template, rootsOf(caller.module.folder()))
+                        .ifPresent(root -> ofCallers.addAll(inEachEnvironment(
+                                caller.module,
+                                joined(name, nameOf(caller.module, caller.block)),
+                                own.calledBy(caller.module, caller.block).wrongArgument(),
+                                outer -> new ModuleExcerpt(own.calledBy(outer, caller.block), root, use, template))));
             }
             if (calls.isEmpty() || ofCallers.isEmpty()) {
-                calls.addAll(
-                        inEachEnvironment(own, name, Optional.empty(), root -> new ModuleExcerpt(root, use, template)));
+                Path root = use.rootFor(template, use.roots()).orElseThrow();
+                calls.addAll(inEachEnvironment(
+                        own, name, Optional.empty(), module -> new ModuleExcerpt(module, root, use, template)));
             }
             calls.addAll(ofCallers);
         }
@@ -78,10 +89,18 @@ public final class TerraformCode {
                 .toList();
     }
 
-    private static boolean isCallOf(TerraformModule module, TerraformModule caller, String block) {
-        String source = caller.entriesOf(block).getOrDefault("source", "");
-        return source.matches("\"\\.[\\w ./-]*\"")
-                && caller.folder().resolve(source.replace("\"", "")).normalize().equals(module.folder());
+    /** The folders in which Terraform runs for a module: those of its outermost callers, or else its own. */
+    private List<Path> rootsOf(Path module) {
+        List<Path> found = new ArrayList<>(List.of(module));
+        for (int i = 0; i < found.size(); i++) {
+            for (Caller caller : callers.getOrDefault(found.get(i), List.of())) {
+                if (!found.contains(caller.module.folder())) {
+                    found.add(caller.module.folder());
+                }
+            }
+        }
+        found.removeIf(callers::containsKey);
+        return found.isEmpty() ? List.of(module) : found;
     }
 
     private List<Call> inEachEnvironment(
@@ -101,7 +120,7 @@ public final class TerraformCode {
                         files,
                         Optional.of(tfvars),
                         mistake,
-                        excerpt.apply(root.withValuesOf(tfvars))));
+                        excerpt.apply(root.withValuesOf(sources, tfvars))));
             }
         }
         return calls;
@@ -118,7 +137,8 @@ public final class TerraformCode {
         Map<String, String> resource = module.entriesOf(block);
         Matcher file = PLAIN_FILE.matcher(resource.getOrDefault("jobspec", ""));
         String vars = HclText.entries(resource.getOrDefault("hcl2", "")).getOrDefault("vars", "");
-        if (!file.matches() || !new TemplateUse(module.folder(), block, file.group(1), vars).names(jobFile)) {
+        Path folder = module.folder();
+        if (!file.matches() || !new TemplateUse(folder, rootsOf(folder), block, file.group(1), vars).names(jobFile)) {
             return Optional.empty();
         }
         return HclText.object(vars).map(entries -> {

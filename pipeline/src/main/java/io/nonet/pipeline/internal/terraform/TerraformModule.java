@@ -2,7 +2,6 @@ package io.nonet.pipeline.internal.terraform;
 
 import io.nonet.pipeline.internal.host.Sources;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,25 +30,38 @@ record TerraformModule(Path folder, Map<String, String> blocks, Map<String, Opti
     static TerraformModule read(Sources sources, Path folder) {
         String code =
                 sources.in(folder, "[^/]*\\.tf").stream().map(Sources::text).collect(Collectors.joining("\n"));
-        TerraformModule module = new TerraformModule(folder, HclText.entries(code), Map.of());
-        for (Path file : usualValues(sources, folder)) {
-            module = module.withValuesOf(file);
-        }
-        return module;
+        return new TerraformModule(folder, HclText.entries(code), valuesIn(usualValues(sources, folder).stream()));
     }
 
     static List<Path> usualValues(Sources sources, Path folder) {
-        List<Path> files = new ArrayList<>(sources.in(folder, "terraform\\.tfvars"));
-        files.addAll(sources.in(folder, "[^/]*\\.auto\\.tfvars"));
+        List<Path> files = automaticValues(sources, folder).toList();
         return files.isEmpty()
                 ? sources.in(folder, "[^/]*\\.tfvars").stream().limit(1).toList()
                 : files;
     }
 
-    TerraformModule withValuesOf(Path tfvars) {
-        Map<String, Optional<String>> all = new HashMap<>(given);
-        HclText.entries(Sources.text(tfvars)).forEach((name, value) -> all.put(name, Optional.of(value)));
-        return new TerraformModule(folder, blocks, all);
+    private static Stream<Path> automaticValues(Sources sources, Path folder) {
+        return Stream.of("terraform", "[^/]*\\.auto").flatMap(name -> sources.in(folder, name + "\\.tfvars").stream());
+    }
+
+    private static Map<String, Optional<String>> valuesIn(Stream<Path> files) {
+        Map<String, Optional<String>> all = new HashMap<>();
+        files.forEach(file ->
+                HclText.entries(Sources.text(file)).forEach((name, value) -> all.put(name, Optional.of(value))));
+        return all;
+    }
+
+    /** As with {@code -var-file}, and so without the values of any other environment. */
+    TerraformModule withValuesOf(Sources sources, Path tfvars) {
+        return new TerraformModule(
+                folder, blocks, valuesIn(Stream.concat(automaticValues(sources, folder), Stream.of(tfvars))));
+    }
+
+    /** The folder of the module that a block {@code module} calls; empty unless that is a local one. */
+    Optional<Path> sourceOf(String block) {
+        return Optional.ofNullable(entriesOf(block).get("source"))
+                .filter(source -> source.matches("\"\\.[\\w ./-]*\""))
+                .map(source -> folder.resolve(source.replace("\"", "")).normalize());
     }
 
     /** With the arguments in a block {@code module} of another one. */
