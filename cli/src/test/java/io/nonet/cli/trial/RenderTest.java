@@ -6,15 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.render.Gaps;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +87,21 @@ class RenderTest {
         Files.delete(repository.folder.resolve("gone"));
 
         assertThat(repository.run("try", "--dry-run", "--changed", "HEAD")).isEqualTo(ExitCode.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a = file(\"gone\"), false", "a = 1 # file(\"gone\"), true", "/* file(\"gone\") */, true"})
+    void aJobDoesNotMissARemovedFileThatOnlyACommentNames(String line, boolean isFine) throws IOException {
+        repository.write("web.tpl", line);
+        repository.write("gone", "");
+        repository.commit();
+        Files.delete(repository.folder.resolve("gone"));
+        Path job = repository.folder.resolve("web.tpl");
+
+        Optional<Path> missed =
+                Changes.since(repository.folder, "HEAD").removedButReadBy(job, FileScope.of(job, repository.folder));
+
+        assertThat(missed.isEmpty()).isEqualTo(isFine);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.topology.internal.HclLexer;
 import io.nonet.trial.internal.git.Git;
 import io.nonet.trial.internal.git.Git.Answer;
 import java.nio.file.Files;
@@ -141,7 +142,7 @@ public final class Changes {
 
     /** A file that a job file names in {@code file()}, and that is gone. Empty if the job may expect that. */
     public Optional<Path> removedButReadBy(Path job, FileScope scope) {
-        String text = InputFile.textOrNothing(job).replaceAll("(?m)^[ \\t]*(#|//).*", "");
+        String text = HclLexer.withoutComments(InputFile.textOrNothing(job));
         List<String> read = text.matches("(?s).*\\b(fileexists|try|can)\\(.*") ? List.of() : ReadFiles.of(text);
         return read.stream()
                 .map(scope::meanings)

@@ -2,8 +2,8 @@ package io.nonet.pipeline.internal.terraform;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.pipeline.internal.host.Sources;
+import io.nonet.topology.internal.HclLexer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param values the expression of the template's variables
  */
 record TemplateUse(Path module, List<Path> roots, String block, String path, String values) {
-    private static final Pattern CALL = Pattern.compile("(?m)^[ \\t]*+(?:#|//).*|\\b(templatefile) *+\\(");
+    private static final Pattern CALL = Pattern.compile("\\btemplatefile *+\\(");
     private static final int MOST_IN_BLOCK = 50;
     private static final int LONGEST_PATH = 300;
 
@@ -38,16 +38,16 @@ record TemplateUse(Path module, List<Path> roots, String block, String path, Str
                 if (name.startsWith("data template_file ")) {
                     Map<String, String> source = HclText.entries(body);
                     String template = source.getOrDefault("template", "");
-                    if (template.contains("file(")) {
-                        HclText.arguments(template, template.indexOf("file(") + "file(".length()).stream()
+                    int read = HclText.code(template).indexOf("file(");
+                    if (read >= 0) {
+                        HclText.arguments(template, read + "file(".length()).stream()
                                 .limit(1)
                                 .forEach(path -> uses.add(new TemplateUse(
                                         module, roots, name, path, object(source.getOrDefault("vars", "{}")))));
                     }
                 }
-                CALL.matcher(body)
+                CALL.matcher(HclText.code(body))
                         .results()
-                        .filter(call -> call.group(1) != null)
                         .limit(MOST_IN_BLOCK)
                         .map(call -> HclText.arguments(body, call.end()))
                         .filter(arguments -> arguments.size() == 2)
@@ -60,14 +60,15 @@ record TemplateUse(Path module, List<Path> roots, String block, String path, Str
 
     /** Up to Terraform 0.11, {@code vars} was a block. */
     private static String object(String vars) {
-        return !vars.startsWith("{") && HclOutline.find(vars, 0, "=") < vars.length() ? "{\n" + vars + "\n}" : vars;
+        return !vars.startsWith("{") && HclLexer.find(vars, 0, "=") < vars.length() ? "{\n" + vars + "\n}" : vars;
     }
 
     /** The first that names a template, or else that in the nearest folder above it whose computed path fits. */
     private static Optional<TemplateUse> of(Path template, List<TemplateUse> uses) {
         return uses.stream()
                 .filter(use -> use.fits(template))
-                .min(Comparator.comparing((TemplateUse use) -> use.relativePath().contains("${"))
+                .min(Comparator.comparing(
+                                (TemplateUse use) -> use.relativePath().contains("${"))
                         .thenComparing(use -> -use.module.getNameCount())
                         .thenComparing(use -> -use.ending().length()));
     }

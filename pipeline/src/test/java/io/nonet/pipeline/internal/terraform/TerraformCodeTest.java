@@ -82,6 +82,32 @@ class TerraformCodeTest {
         assertThat(calls("a/job.tftpl")).map(Call::name).containsExactly("", "module a of b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"# shared", "// shared", "/* shared */", "/* two\nlines */"})
+    void aCommentIsNoPartOfAValue(String comment) throws IOException {
+        write("child/main.tf", MODULE.replace("tftpl\",", "tftpl\" " + comment + "\n,"));
+        write("root/main.tf", """
+                variable "large" { default = 512 }
+                module "web" {
+                  source = "../child" COMMENT
+                  size = var.large COMMENT
+                }
+                """.replace("COMMENT", comment));
+
+        List<Call> calls = calls("child/job.tftpl");
+
+        assertThat(calls).map(Call::name).containsExactly("", "module web of root");
+        assertThat(calls.get(1).excerpt().text()).contains("default = 512\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a = 1 # CALL", "a = 1 // CALL", "/*\nCALL\n*/", "a = <<E\nCALL\nE"})
+    void aCallInACommentOrATextRendersNothing(String lines) throws IOException {
+        write("main.tf", "locals {\n" + lines.replace("CALL", "templatefile(\"job.tftpl\", {})") + "\n}");
+
+        assertThat(calls("job.tftpl")).isEmpty();
+    }
+
     private static String callOf(String module) {
         return "module \"" + module + "\" { source = \"../" + module + "\" }\n";
     }
