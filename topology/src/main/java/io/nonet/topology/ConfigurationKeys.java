@@ -1,31 +1,30 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.internal.HclLexer.Kind;
+import io.nonet.topology.internal.HclLexer.Token;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the keys of a configuration in HCL 1 or JSON. A scanner, because comments and strings may contain text that looks like a key.
+ * Finds the keys of a configuration in HCL 1 or JSON.
  *
  * <p>Its tokens are those of {@code hcl/scanner/scanner.go} in hashicorp/hcl 1.0, with which both agents read their files. The agents
  * check the rest of the file.
  */
 final class ConfigurationKeys {
-    private static final Pattern IGNORED = Pattern.compile("[\\s,\\uFEFF]++|#[^\\n]*+|//[^\\n]*+|/\\*(?s:.*?)\\*/");
-    private static final Pattern HEREDOC =
-            Pattern.compile("<<-?([\\p{L}\\p{Nd}_]++\\r?)\\n(?s:.*?)(?<=\\n)[ \\t\\r\\f\\x0B]*+\\1(?=\\n|\\z)");
-    private static final Pattern LITERAL = Pattern.compile(
-            "(true|false|null|-?0[xX]\\p{XDigit}++|-?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?)(?![-+.\\p{L}\\p{Nd}_])");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}_][-.\\p{L}\\p{Nd}_]*+");
+    private static final Pattern LITERAL =
+            Pattern.compile("true|false|null|-?0[xX]\\p{XDigit}++|-?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
+    private static final Pattern WORD = Pattern.compile("^[\\p{L}_][-.\\p{L}\\p{Nd}_]*+");
 
     private final String file;
-    private final String text;
-    private final boolean json;
+    private final HclLexer lexer;
     /** Each key with the keys above it, such as {@code ports.http}, and the first line where it is set; in the order of the text. */
     final Map<String, Integer> found = new LinkedHashMap<>();
     /** The objects and lists around the current position, innermost first. */
@@ -35,7 +34,7 @@ final class ConfigurationKeys {
     private final List<String> keys = new ArrayList<>();
 
     private boolean valueIsNext;
-    private int at;
+    private int line = 1;
 
     /** An object or a list; its path ends with a dot unless it is empty. */
     private record Level(String path, boolean list) {}
@@ -43,48 +42,55 @@ final class ConfigurationKeys {
     /** @throws TopologyException if the text is neither HCL nor JSON */
     ConfigurationKeys(String file, String text) {
         this.file = file;
-        this.text = text;
-        this.json = text.stripLeading().startsWith("{");
+        this.lexer = new HclLexer(text, 0, text.stripLeading().startsWith("{") ? Dialect.JSON : Dialect.HCL1);
         open.push(new Level("", false));
-        while (at < text.length()) {
-            token();
+        for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
+            String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
+            if (!token.isBlank() && !read.equals(",")) {
+                token(read);
+            }
+            line += (int) read.chars().filter(c -> c == '\n').count();
         }
         if (open.size() > 1 || valueIsNext || !keys.isEmpty()) {
             throw wrong("a closing bracket or a value", "the end of the file");
         }
     }
 
-    private void token() {
-        char c = text.charAt(at);
-        if (skip(IGNORED)) {
-            return;
+    /** A whole string or heredoc. Of a heredoc without an end, only the sign that it begins with. */
+    private String string(String opening) {
+        Token first = lexer.next();
+        Token closing = first.kind() == Kind.TEXT ? lexer.next() : first;
+        if (closing.text().isEmpty() && opening.equals("\"")) {
+            throw wrong("a quotation mark at the end of the string", "none");
         }
+        return closing.text().isEmpty()
+                ? "<"
+                : opening + (first.kind() == Kind.TEXT ? first.text() : "") + closing.text();
+    }
+
+    private void token(String token) {
+        char c = token.charAt(0);
         if (c == '"') {
-            int start = at;
-            skipString();
-            word(text.substring(start + 1, at - 1));
+            word(token.substring(1, token.length() - 1));
         } else if (c == '{' || c == '[') {
             open(c == '[');
         } else if (c == '}' || c == ']') {
             close(c == ']');
         } else if ((c == '=' || c == ':') && !keys.isEmpty() && !valueIsNext) {
             valueIsNext = true;
-            at++;
-        } else if ((valueIsNext || inList()) && skip(HEREDOC)) {
-            endOfValue();
         } else if (valueIsNext || inList()) {
             // Agents refuse other values too, but they log them, and one may be a secret without its quotation
             // marks.
-            if (!skip(LITERAL)) {
+            if (!token.startsWith("<<") && !LITERAL.matcher(token).matches()) {
                 throw wrong("a text in quotation marks, a number, true or false", "something else");
             }
             endOfValue();
         } else {
-            int start = at;
-            if (!skip(WORD)) {
-                throw wrong("a key and its value", Character.toString(text.codePointAt(at)));
+            String rest = WORD.matcher(token).replaceFirst("");
+            if (!rest.isEmpty()) {
+                throw wrong("a key and its value", Character.toString(rest.codePointAt(0)));
             }
-            word(text.substring(start, at));
+            word(token);
         }
     }
 
@@ -98,7 +104,7 @@ final class ConfigurationKeys {
             throw wrong("a key without a backslash", "one with a backslash");
         }
         keys.add(word);
-        found.putIfAbsent(open.element().path() + String.join(".", keys), line());
+        found.putIfAbsent(open.element().path() + String.join(".", keys), line);
     }
 
     private void open(boolean list) {
@@ -108,7 +114,6 @@ final class ConfigurationKeys {
         String path = open.element().path();
         open.push(new Level(keys.isEmpty() ? path : path + String.join(".", keys) + ".", list));
         endOfValue();
-        at++;
     }
 
     private void close(boolean list) {
@@ -116,7 +121,6 @@ final class ConfigurationKeys {
             throw wrong("a key and its value", "a closing bracket");
         }
         open.pop();
-        at++;
     }
 
     private boolean inList() {
@@ -128,46 +132,7 @@ final class ConfigurationKeys {
         valueIsNext = false;
     }
 
-    private boolean skip(Pattern token) {
-        Matcher matcher = token.matcher(text).region(at, text.length());
-        // The end of a heredoc looks back at the line before it, which may be outside the region.
-        matcher.useTransparentBounds(true);
-        if (!matcher.lookingAt()) {
-            return false;
-        }
-        at = matcher.end();
-        return true;
-    }
-
-    /** In HCL, quotes inside <code>${…}</code> do not end the string. */
-    private void skipString() {
-        int start = at;
-        int braces = 0;
-        for (at++; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (c == '"' && braces == 0) {
-                at++;
-                return;
-            }
-            if (c == '\\') {
-                at++;
-            } else if (c == '{' && (braces > 0 || (!json && text.charAt(at - 1) == '$'))) {
-                braces++;
-            } else if (c == '}' && braces > 0) {
-                braces--;
-            } else if (c == '\n' && braces == 0) {
-                break;
-            }
-        }
-        at = start;
-        throw wrong("a quotation mark at the end of the string", "none");
-    }
-
-    private int line() {
-        return 1 + (int) text.substring(0, at).chars().filter(c -> c == '\n').count();
-    }
-
     private TopologyException wrong(String expected, String instead) {
-        return new TopologyException(file + ":" + line(), expected, instead);
+        return new TopologyException(file + ":" + line, expected, instead);
     }
 }

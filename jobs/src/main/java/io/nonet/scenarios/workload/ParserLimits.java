@@ -1,6 +1,7 @@
 package io.nonet.scenarios.workload;
 
-import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.HclLexer.Dialect;
 
 /** Refuses files on which a parser would spend minutes, or all its memory. */
 final class ParserLimits {
@@ -18,7 +19,7 @@ final class ParserLimits {
 
     /** For HCL and JSON. */
     static void requireDepth(String file, String text) {
-        if (HclOutline.depth(text) > DEEPEST) {
+        if (HclLexer.tokens(text, Dialect.HCL2).anyMatch(token -> token.depth() > DEEPEST)) {
             throw new JobFileException(
                     file + ": expected blocks and lists that are nested at most " + DEEPEST + " deep, found more");
         }

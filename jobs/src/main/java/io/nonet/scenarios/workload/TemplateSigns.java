@@ -10,6 +10,10 @@ import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.render.Recipe;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.jobs.internal.render.TemplateLine;
+import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.internal.HclLexer.Kind;
+import io.nonet.topology.internal.HclLexer.Token;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,8 +24,6 @@ import java.util.stream.Stream;
 
 /** Tells that a file is a template and no job yet, and how to render it. */
 final class TemplateSigns {
-    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?");
-    private static final Pattern BEFORE_COMMENT = Pattern.compile("^((?:[^\"#]++|" + QUOTED + ")*+)#.*");
     private static final Pattern LINE_OF_ERROR = Pattern.compile(":(\\d{1,9}),\\d");
 
     private TemplateSigns() {}
@@ -34,12 +36,12 @@ final class TemplateSigns {
                 .results()
                 .map(found -> Integer.parseInt(found.group(1)))
                 .filter(line -> line >= 1 && line <= lines.size())
-                .map(line -> BEFORE_COMMENT.matcher(lines.get(line - 1)).replaceFirst("$1"));
+                .map(line -> HclLexer.blank(lines.get(line - 1), Dialect.JSON, Token::isComment));
         Stream<String> outsideTexts = lines.stream()
                 // Nomad fills in nothing in the name of a job.
                 .map(line -> line.startsWith("job ")
                         ? line
-                        : QUOTED.matcher(line).replaceAll("\"\"").replaceFirst("(#|//).*", ""));
+                        : HclLexer.blank(line, Dialect.JSON, token -> token.isComment() || token.kind() == Kind.TEXT));
         // In a wrong line of a file with variables, or of one in HCL 1, ${…} is more often a mistake than a sign.
         boolean mayBeOne = file.name().matches(".*\\.(tpl|tftpl|tmpl|template|in)(\\.\\w+)?|.*templates?/.*")
                 || (!hasVariables(file) && !error.contains("-hcl1"));

@@ -2,8 +2,8 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Map.entry;
 
-import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.template.TemplateData;
+import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,6 @@ final class VariablePlaceholders {
     private static final Pattern TYPE = Pattern.compile("(?m)^\\s*type\\s*=");
     private static final Pattern COMPOSED = Pattern.compile("(?s)(\\w+)\\s*\\(\\s*[\\[{]?(.*?)[\\]}]?\\s*\\)");
     private static final Pattern FIELD = Pattern.compile("(?s)\"?([\\w-]+)\"?\\s*[=:](.*)");
-    private static final Pattern COMMENT = Pattern.compile("(?m)(#|//).*$|(?s)/\\*.*?\\*/");
     private static final String LISTS =
             "datacenters|crons|args|tags|ports|volumes|dns_servers|servers|extra_hosts|policies|for_each";
     private static final String PORT = "static|to|port";
@@ -82,19 +81,21 @@ final class VariablePlaceholders {
 
     /** The file with a default for each of these variables, and without their validations. All else stays on its line. */
     static String fill(String hcl, List<String> names) {
-        VariablePlaceholders placeholders = new VariablePlaceholders(hcl);
+        String code = HclLexer.withoutComments(hcl);
+        VariablePlaceholders placeholders = new VariablePlaceholders(code);
         String filled = hcl;
         for (String name : names) {
             Matcher start = Pattern.compile("(?m)^[ \\t]*variable\\s+\"?" + Pattern.quote(name) + "\"?\\s*\\{")
-                    .matcher(filled);
+                    .matcher(code);
             if (start.find()) {
-                int end = HclOutline.find(filled, start.end(), "}");
-                String type = type(filled.substring(start.end(), end));
+                int end = HclLexer.find(code, start.end(), "}");
+                String type = type(code.substring(start.end(), end));
                 int after = Math.min(end + 1, filled.length());
                 filled = filled.substring(0, start.start())
                         + filled.substring(start.start(), after).replaceAll("[^\\n]", "") + filled.substring(after)
                         + "\nvariable \"" + name + "\" {\n" + (type.isEmpty() ? "" : "  type = " + type + "\n")
                         + "  default = " + placeholders.value(type, name, 0) + "\n}\n";
+                code = HclLexer.withoutComments(filled);
             }
         }
         return filled;
@@ -103,8 +104,7 @@ final class VariablePlaceholders {
     private static String type(String block) {
         Matcher type = TYPE.matcher(block);
         return type.find()
-                ? COMMENT.matcher(block.substring(type.end(), HclOutline.find(block, type.end(), "\n")))
-                        .replaceAll("")
+                ? block.substring(type.end(), HclLexer.find(block, type.end(), "\n"))
                         .strip()
                 : "";
     }
@@ -139,7 +139,7 @@ final class VariablePlaceholders {
         List<String> parts = new ArrayList<>();
         int from = 0;
         while (from < list.length()) {
-            int end = HclOutline.find(list, from, ",\n");
+            int end = HclLexer.find(list, from, ",\n");
             parts.add(list.substring(from, end).strip());
             from = end + 1;
         }
@@ -162,7 +162,7 @@ final class VariablePlaceholders {
         // The attribute that it is the whole value of; group 2 has the bracket of a list.
         String reference = "var\\." + Pattern.quote(name);
         Matcher use = Pattern.compile("(\\w+)[ \\t]*=[ \\t]*(\\[?)\\s*(?:" + reference + "|\"\\$\\{" + reference
-                        + "}\")[ \\t]*(?:[\\]\\r\\n,}#]|$)")
+                        + "}\")[ \\t]*(?:[\\]\\r\\n,}]|$)")
                 .matcher(hcl);
         boolean isUsed = use.find();
         String text = (isUsed ? fitting(use.group(1)) : Optional.<String>empty())

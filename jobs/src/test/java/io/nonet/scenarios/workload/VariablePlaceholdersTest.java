@@ -15,6 +15,7 @@ class VariablePlaceholdersTest {
             type = string                                    | cron = var.a           | "0 0 * * *"
             type = number                                    | memory = var.a         | 256
             type = number                                    | b = var.a + 1          | 1
+            /* type = bool */ type = number                  | memory = var.a // MB   | 256
             type = bool                                      | b = var.a              | false
             description = "}"                                | datacenters = var.a    | ["dc1"]
             description = "}"                                | datacenters = [var.a]  | "dc1"
@@ -28,6 +29,15 @@ class VariablePlaceholdersTest {
                 "variable \"a\" { " + declaration + " }\njob \"j\" {\n  " + use + "\n}\n", List.of("a"));
 
         assertThat(filled).containsOnlyOnce("variable").contains("default = " + value + "\n");
+    }
+
+    @Test
+    void aDeclarationInACommentIsLeftAlone() {
+        String comment = "/*\nvariable \"a\" { type = bool }\n*/\n";
+
+        assertThat(VariablePlaceholders.fill(comment + "variable \"a\" { type = number }", List.of("a")))
+                .startsWith(comment)
+                .endsWith("default = 1\n}\n");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.nonet.jobs.internal.edit;
 
 import io.nonet.jobs.internal.edit.Statement.Range;
-import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,9 +41,9 @@ final class HclEdits {
         int last = entries.isEmpty()
                 ? list.valueStart() + 1
                 : entries.get(entries.size() - 1).to();
-        int after = HclOutline.find(text, last, ",]");
+        int after = HclLexer.find(text, last, ",]");
         boolean hasComma = text.charAt(after) == ',';
-        int feed = HclOutline.find(text, hasComma ? after + 1 : last, "]\n");
+        int feed = HclLexer.find(text, hasComma ? after + 1 : last, "]\n");
         boolean endsWithHeredoc =
                 !entries.isEmpty() && list.text(entries.get(entries.size() - 1)).startsWith("<<");
         if (endsWithHeredoc && !hasComma) {
@@ -111,7 +111,7 @@ final class HclEdits {
     /** @param isSetOff whether an empty line belongs between these lines and what follows them */
     private static String insert(Statement block, List<Statement> before, List<String> lines, boolean isSetOff) {
         String text = block.text;
-        int feed = HclOutline.find(
+        int feed = HclLexer.find(
                 text,
                 before.isEmpty()
                         ? block.sign + 1
@@ -142,7 +142,7 @@ final class HclEdits {
     }
 
     private static boolean isOnOneLine(Statement block) {
-        return HclOutline.find(block.text, block.sign + 1, "\n") >= block.end();
+        return HclLexer.find(block.text, block.sign + 1, "\n") >= block.end();
     }
 
     /** A block on one line may have only one attribute. So it gets several lines, and at once the new attributes that align with its own. */
@@ -173,8 +173,8 @@ final class HclEdits {
         List<Statement> aligned = new ArrayList<>();
         for (Statement one : attributes) {
             if (!aligned.isEmpty()) {
-                int feed = HclOutline.find(
-                        one.text, aligned.get(aligned.size() - 1).end(), "\n");
+                int feed =
+                        HclLexer.find(one.text, aligned.get(aligned.size() - 1).end(), "\n");
                 if (feed < one.text.lastIndexOf('\n', one.start)) {
                     aligned.clear();
                 }

@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.edit;
 
-import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A block or an attribute, with its place in a text in HCL. Positions are indexes in that text. */
 final class Statement {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*|\"[^\"\\n]*\"");
-    private static final Pattern LABEL = Pattern.compile("[ \\t]*+(?:\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"|([^\\s{\"/]++))");
+    private static final Pattern LABEL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"|([^\\s{\"/]++)");
     private static final String PLAIN_TEXT = "\"(?:[^\"\\\\$%]++|\\\\.|[$%](?!\\{))*+\"";
     private static final Pattern LITERAL =
             Pattern.compile("[\\d.]+|true|false|null|" + PLAIN_TEXT + "|\\[(?:[\\s,]++|" + PLAIN_TEXT + ")*+]");
@@ -58,7 +58,7 @@ final class Statement {
         int at = skipBlanks(sign + 1);
         while (at < text.length() && text.charAt(at) != '}') {
             Matcher word = NAME.matcher(text).region(at, text.length());
-            int found = word.lookingAt() ? HclOutline.find(text, word.end(), "={\n") : text.length();
+            int found = word.lookingAt() ? HclLexer.find(text, word.end(), "={\n") : text.length();
             if (found == text.length() || text.charAt(found) == '\n') {
                 throw unreadable(at);
             }
@@ -79,40 +79,13 @@ final class Statement {
 
     /** The next position that has neither white space nor a comment. */
     private int skipBlanks(int from) {
-        int at = from;
-        while (at < text.length() && (Character.isWhitespace(text.charAt(at)) || commentEnd(text, at) > at)) {
-            at = Math.max(at + 1, commentEnd(text, at));
-        }
-        return at;
-    }
-
-    /** The end of the comment that begins here, before its line feed; the same position if none does. */
-    static int commentEnd(String text, int at) {
-        if (text.startsWith("/*", at)) {
-            int close = text.indexOf("*/", at + 2);
-            return close < 0 ? text.length() : close + 2;
-        }
-        if (text.startsWith("#", at) || text.startsWith("//", at)) {
-            int feed = text.indexOf('\n', at);
-            return feed < 0 ? text.length() : feed;
-        }
-        return at;
+        return HclLexer.find(text, from, token -> !token.isBlank());
     }
 
     /** The end of the last word before one of these characters. */
     private int expressionEnd(int from, String ends) {
-        int last = from;
-        for (int at = from; at < text.length() && ends.indexOf(text.charAt(at)) < 0; ) {
-            if (commentEnd(text, at) > at) {
-                at = commentEnd(text, at);
-            } else {
-                int next = text.charAt(at) == '/' ? at + 1 : HclOutline.find(text, at, ends + "#/");
-                String words = text.substring(at, next).stripTrailing();
-                last = words.isEmpty() ? last : at + words.length();
-                at = next;
-            }
-        }
-        return last;
+        String expression = text.substring(from, HclLexer.find(text, from, ends));
+        return from + HclLexer.withoutComments(expression).stripTrailing().length();
     }
 
     boolean isBlock() {
@@ -141,14 +114,14 @@ final class Statement {
     /** Where the entries of a list are. Empty unless the value is a list in brackets that no {@code for} makes. */
     Optional<List<Range>> entries() {
         int open = valueStart();
-        if (!text.startsWith("[", open) || HclOutline.find(text, open + 1, "]") != end - 1) {
+        if (!text.startsWith("[", open) || HclLexer.find(text, open + 1, "]") != end - 1) {
             return Optional.empty();
         }
         List<Range> entries = new ArrayList<>();
         for (int at = skipBlanks(open + 1); at < end - 1; ) {
             int last = expressionEnd(at, ",]");
             entries.add(new Range(at, last));
-            at = skipBlanks(Math.min(HclOutline.find(text, last, ",]") + 1, end - 1));
+            at = skipBlanks(Math.min(HclLexer.find(text, last, ",]") + 1, end - 1));
         }
         return Optional.<List<Range>>of(entries)
                 .filter(all -> all.isEmpty() || !text(all.get(0)).matches("(?s)for\\s.*"));
@@ -160,7 +133,7 @@ final class Statement {
 
     /** The first label of a block; empty if it has none. */
     String label() {
-        Matcher label = LABEL.matcher(text).region(start + name.length(), sign);
+        Matcher label = LABEL.matcher(text).region(skipBlanks(start + name.length()), sign);
         return !label.lookingAt() ? "" : label.group(1) != null ? label.group(1) : label.group(2);
     }
 

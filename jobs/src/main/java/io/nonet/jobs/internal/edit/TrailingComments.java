@@ -1,6 +1,6 @@
 package io.nonet.jobs.internal.edit;
 
-import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,7 +42,7 @@ final class TrailingComments {
         List<Statement.Range> chain = new ArrayList<>();
         for (int start = 0; start <= text.length(); ) {
             int comment = codeEnd(text, start);
-            int feed = Statement.commentEnd(text, comment);
+            int feed = HclLexer.find(text, comment, "\n");
             if (feed > comment && !text.substring(start, comment).isBlank()) {
                 chain.add(new Statement.Range(start, comment));
             } else {
@@ -72,10 +72,9 @@ final class TrailingComments {
 
     /** Where a line ends, or the comment that ends it begins. A heredoc belongs to the line in which it begins. */
     private static int codeEnd(String text, int start) {
-        int at = HclOutline.find(text, start, "#/\n([{");
-        while (at < text.length() && "#\n".indexOf(text.charAt(at)) < 0 && !text.startsWith("//", at)) {
-            at = HclOutline.find(text, Math.max(at + 1, Statement.commentEnd(text, at)), "#/\n([{");
-        }
-        return at;
+        return HclLexer.find(
+                text,
+                start,
+                token -> token.isBlank() && !token.isInHeredoc() && token.text().matches("(?s)\n|(#|//).*"));
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.outline;
 
+import io.nonet.topology.internal.HclLexer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,19 +13,18 @@ import java.util.stream.Stream;
 /** Finds the blocks and attributes of a file in HCL, without their values. It reads any text; of a wrong one it finds what it can. */
 public final class HclOutline {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*");
-    private static final Pattern HEREDOC = Pattern.compile("<<-?([\\w-]+)\\r?\\n");
     private static final Pattern LABEL = Pattern.compile("[ \\t]*\"?([\\w-]+)");
 
     /** The first label of a block, or the value of an attribute, if that is a plain text. */
     private static final Pattern LITERAL = Pattern.compile(
-            "[ \\t]*+(?:\"([^\"\\\\$%\\n]*+)\"|([\\w-]++))|[ \\t]*+=[ \\t]*+\"([^\"\\\\$%\\n]*+)\"[ \\t]*+[\\r\\n}#/]");
+            "[ \\t]*+(?:\"([^\"\\\\$%\\n]*+)\"|([\\w-]++))|[ \\t]*+=[ \\t]*+\"([^\"\\\\$%\\n]*+)\"[ \\t]*+[\\r\\n}]");
 
     private final String text;
+    private final String code;
     private final List<Entry> entries = new ArrayList<>();
     private final Deque<Part> blocks = new ArrayDeque<>(List.of(new Part("", "", 0, false)));
     private int at;
     private int line = 1;
-    private int deepest;
 
     /**
      * A block or an attribute.
@@ -35,6 +35,7 @@ public final class HclOutline {
 
     private HclOutline(String text) {
         this.text = text;
+        this.code = HclLexer.withoutComments(text);
     }
 
     /** The entries of a text, in their order. A block that {@code dynamic} makes counts like one that is written out. */
@@ -67,27 +68,14 @@ public final class HclOutline {
         return outline;
     }
 
-    /** The position of the next of these characters that is outside brackets, texts and comments; the text's length if there is none. */
-    public static int find(String text, int from, String characters) {
-        HclOutline outline = new HclOutline(text);
-        outline.at = from;
-        outline.skipUntil(characters);
-        return outline.at;
-    }
-
-    /** The most brackets and quotation marks that are open at once. */
-    public static int depth(String text) {
-        HclOutline outline = new HclOutline(text);
-        outline.skipUntil("");
-        return outline.deepest;
-    }
-
     private void next() {
         Matcher name = here(NAME);
         if (name.lookingAt()) {
             moveTo(name.end());
             statement(name.group());
-        } else if (!skipComment()) {
+        } else if (startsWith("\"")) {
+            skipUntil("}\n");
+        } else {
             if (startsWith("}") && blocks.size() > 1) {
                 blocks.pop();
             }
@@ -129,73 +117,15 @@ public final class HclOutline {
 
     /** Goes to the next of these characters that is outside brackets, texts and comments. */
     private void skipUntil(String ends) {
-        // The open brackets and quotation marks. A text can contain expressions, and these texts again.
-        Deque<Character> open = new ArrayDeque<>();
-        while (at < text.length() && (!open.isEmpty() || ends.indexOf(text.charAt(at)) < 0)) {
-            deepest = Math.max(deepest, open.size());
-            if (!open.isEmpty() && open.element() == '"') {
-                skipInText(open);
-            } else if (!skipComment() && !skipHeredoc()) {
-                char next = text.charAt(at);
-                if ("([{\"".indexOf(next) >= 0) {
-                    open.push(next);
-                } else if (")]}".indexOf(next) >= 0) {
-                    open.poll();
-                }
-                moveTo(at + 1);
-            }
-        }
-    }
-
-    private void skipInText(Deque<Character> open) {
-        if (startsWith("$${") || startsWith("%%{")) {
-            moveTo(at + 3);
-        } else if (startsWith("${") || startsWith("%{")) {
-            open.push('{');
-            moveTo(at + 2);
-        } else {
-            if (startsWith("\"")) {
-                open.pop();
-            }
-            moveTo(at + (startsWith("\\") ? 2 : 1));
-        }
-    }
-
-    /** Leaves the end of a line for the statement that it ends. */
-    private boolean skipComment() {
-        if (startsWith("/*")) {
-            int end = text.indexOf("*/", at + 2);
-            moveTo(end < 0 ? text.length() : end + 2);
-            return true;
-        }
-        if (startsWith("#") || startsWith("//")) {
-            int end = text.indexOf('\n', at);
-            moveTo(end < 0 ? text.length() : end);
-            return true;
-        }
-        return false;
-    }
-
-    private boolean skipHeredoc() {
-        if (!startsWith("<<")) {
-            return false;
-        }
-        Matcher start = here(HEREDOC);
-        if (!start.lookingAt()) {
-            return false;
-        }
-        Matcher end = Pattern.compile("(?m)^[ \\t]*" + Pattern.quote(start.group(1)) + "[ \\t]*$")
-                .matcher(text);
-        moveTo(end.find(start.end()) ? end.end() : text.length());
-        return true;
+        moveTo(HclLexer.find(code, at, ends));
     }
 
     private Matcher here(Pattern pattern) {
-        return pattern.matcher(text).region(at, text.length());
+        return pattern.matcher(code).region(at, code.length());
     }
 
     private boolean startsWith(String characters) {
-        return text.startsWith(characters, at);
+        return code.startsWith(characters, at);
     }
 
     private void moveTo(int position) {

@@ -1,5 +1,8 @@
 package io.nonet.jobs.internal.outline;
 
+import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.HclLexer.Dialect;
+import io.nonet.topology.internal.HclLexer.Token;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +39,7 @@ public final class NamedLines {
 
     /** The line of the block {@code job}; 1 if there is none. */
     public static int ofJob(String text) {
-        List<String> lines = text.lines().toList();
+        List<String> lines = linesOfCode(text);
         for (int i = 0; i < lines.size(); i++) {
             if (JOB.matcher(lines.get(i)).lookingAt()) {
                 return i + 1;
@@ -111,7 +114,7 @@ public final class NamedLines {
 
     private static List<Setting> settings(String text) {
         List<Setting> settings = new ArrayList<>();
-        List<String> lines = text.toLowerCase(Locale.ROOT).lines().toList();
+        List<String> lines = linesOfCode(text.toLowerCase(Locale.ROOT));
         String group = "";
         String task = "";
         for (int i = 0; i < lines.size(); i++) {
@@ -130,6 +133,10 @@ public final class NamedLines {
             settings.add(new Setting(i + 1, name, value, List.of(group, task)));
         }
         return settings;
+    }
+
+    private static List<String> linesOfCode(String text) {
+        return HclLexer.blank(text, Dialect.HCL2, Token::isComment).lines().toList();
     }
 
     private static String firstValue(String expression) {

@@ -1,6 +1,9 @@
 package io.nonet.jobs.internal.render;
 
+import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.internal.HclLexer.Dialect;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,27 +12,21 @@ import java.util.regex.Pattern;
  * A line of a template, with its place in the job. The template need not be valid HCL.
  *
  * @param block the type of the last block that was opened before it, such as {@code check}
- * @param isText whether it is a comment or in a heredoc
+ * @param isText whether it has no code, as in a comment or a heredoc
  */
 public record TemplateLine(String text, String block, boolean isText) {
-    private static final Pattern HEREDOC = Pattern.compile("<<-?([\\w-]++)\\s*+$");
     private static final Pattern BLOCK = Pattern.compile("(\\w++).*\\{");
 
     public static List<TemplateLine> of(String template) {
         List<TemplateLine> lines = new ArrayList<>();
         String block = "";
-        String endOfHeredoc = "";
+        String code = HclLexer.blank(template, Dialect.HCL2, token -> token.isComment() || token.isInHeredoc());
+        Iterator<String> linesOfCode = code.lines().iterator();
         for (String text : template.lines().toList()) {
-            String bare = text.strip();
-            boolean isText = !endOfHeredoc.isEmpty() || bare.startsWith("#") || bare.startsWith("//");
-            lines.add(new TemplateLine(text, block, isText));
-            Matcher heredoc = HEREDOC.matcher(bare);
+            String bare = linesOfCode.next().strip();
+            lines.add(new TemplateLine(text, block, bare.isEmpty()));
             Matcher opening = BLOCK.matcher(bare);
-            if (isText) {
-                endOfHeredoc = bare.equals(endOfHeredoc) ? "" : endOfHeredoc;
-            } else if (heredoc.find()) {
-                endOfHeredoc = heredoc.group(1);
-            } else if (opening.matches()) {
+            if (opening.matches()) {
                 block = opening.group(1);
             }
         }

@@ -62,6 +62,12 @@ class HclOutlineTest {
                 .containsExactly(".job", "job.ui", "ui.description", "job.ui", "job.type");
     }
 
+    @Test
+    void readsOnAfterAQuotedNameAndACommentBeforeALabel() {
+        assertThat(HclOutline.variables("env {\n\"a\" = 1\n}\nvariable /* old */ \"b\" {}"))
+                .containsExactly("b");
+    }
+
     private static void body(String parent, int depth, Random random, StringBuilder text, List<Entry> entries) {
         for (int left = random.nextInt(4); left > 0; left--) {
             text.append(COMMENTS.get(random.nextInt(COMMENTS.size())));
