@@ -2,9 +2,9 @@ package io.nonet.scenarios.workload;
 
 import static java.util.Map.entry;
 
+import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.topology.internal.HclLexer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,9 +17,7 @@ import java.util.stream.Collectors;
 /** Gives the variables of a job file in HCL values that fit their type, and what they are used for. */
 final class VariablePlaceholders {
     private static final Pattern UNSET = Pattern.compile("Unset variable \"([\\w-]+)\"");
-    private static final Pattern TYPE = Pattern.compile("(?m)^\\s*type\\s*=");
     private static final Pattern COMPOSED = Pattern.compile("(?s)(\\w+)\\s*\\(\\s*[\\[{]?(.*?)[\\]}]?\\s*\\)");
-    private static final Pattern FIELD = Pattern.compile("(?s)\"?([\\w-]+)\"?\\s*[=:](.*)");
     private static final String LISTS =
             "datacenters|crons|args|tags|ports|volumes|dns_servers|servers|extra_hosts|policies|for_each";
     private static final String PORT = "static|to|port";
@@ -89,7 +87,7 @@ final class VariablePlaceholders {
                     .matcher(code);
             if (start.find()) {
                 int end = HclLexer.find(code, start.end(), "}");
-                String type = type(code.substring(start.end(), end));
+                String type = HclText.entries(code.substring(start.end(), end)).getOrDefault("type", "");
                 int after = Math.min(end + 1, filled.length());
                 filled = filled.substring(0, start.start())
                         + filled.substring(start.start(), after).replaceAll("[^\\n]", "") + filled.substring(after)
@@ -101,20 +99,12 @@ final class VariablePlaceholders {
         return filled;
     }
 
-    private static String type(String block) {
-        Matcher type = TYPE.matcher(block);
-        return type.find()
-                ? block.substring(type.end(), HclLexer.find(block, type.end(), "\n"))
-                        .strip()
-                : "";
-    }
-
     private String value(String type, String name, int depth) {
         Matcher composed = COMPOSED.matcher(type);
         if (!composed.matches() || depth > DEEPEST) {
             return simple(type, name);
         }
-        List<String> parts = parts(composed.group(2));
+        List<String> parts = HclText.arguments(composed.group(2), 0);
         String inner = parts.isEmpty() ? "" : parts.get(0);
         return switch (composed.group(1)) {
             case "list", "set" -> "[" + value(inner.equals("any") ? "string" : inner, name, depth + 1) + "]";
@@ -125,26 +115,12 @@ final class VariablePlaceholders {
                         .map(key -> "\"" + key + "\" = " + value(inner, key, depth + 1))
                         .collect(Collectors.joining(", ", "{", "}"));
             case "object" ->
-                parts.stream()
-                        .map(FIELD::matcher)
-                        .filter(Matcher::matches)
-                        .map(field -> "\"" + field.group(1) + "\" = "
-                                + value(field.group(2).strip(), field.group(1), depth + 1))
+                HclText.entries(composed.group(2)).entrySet().stream()
+                        .map(field ->
+                                "\"" + field.getKey() + "\" = " + value(field.getValue(), field.getKey(), depth + 1))
                         .collect(Collectors.joining(", ", "{", "}"));
             default -> value(inner, name, depth + 1);
         };
-    }
-
-    private static List<String> parts(String list) {
-        List<String> parts = new ArrayList<>();
-        int from = 0;
-        while (from < list.length()) {
-            int end = HclLexer.find(list, from, ",\n");
-            parts.add(list.substring(from, end).strip());
-            from = end + 1;
-        }
-        parts.removeIf(String::isEmpty);
-        return parts;
     }
 
     /** Those that the file reads of a map. */

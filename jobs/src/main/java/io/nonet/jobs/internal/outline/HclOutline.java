@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,18 +12,16 @@ import java.util.stream.Stream;
 /** Finds the blocks and attributes of a file in HCL, without their values. It reads any text; of a wrong one it finds what it can. */
 public final class HclOutline {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*");
-    private static final Pattern LABEL = Pattern.compile("[ \\t]*\"?([\\w-]+)");
+    /** A name, a quoted name, or the end of a block. */
+    private static final Pattern NEXT = Pattern.compile(NAME + "|[\"}]");
 
     /** The first label of a block, or the value of an attribute, if that is a plain text. */
     private static final Pattern LITERAL = Pattern.compile(
-            "[ \\t]*+(?:\"([^\"\\\\$%\\n]*+)\"|([\\w-]++))|[ \\t]*+=[ \\t]*+\"([^\"\\\\$%\\n]*+)\"[ \\t]*+[\\r\\n}]");
+            "[ \\t]*+(\"[^\"\\\\$%\\n]*+\"|[\\w-]++|=[ \\t]*+\"[^\"\\\\$%\\n]*+\"(?=[ \\t]*+[\\r\\n}]))");
 
-    private final String text;
     private final String code;
     private final List<Entry> entries = new ArrayList<>();
     private final Deque<Part> blocks = new ArrayDeque<>(List.of(new Part("", "", 0, false)));
-    private int at;
-    private int line = 1;
 
     /**
      * A block or an attribute.
@@ -34,13 +31,27 @@ public final class HclOutline {
     public record Entry(String name, int line) {}
 
     private HclOutline(String text) {
-        this.text = text;
-        this.code = HclLexer.withoutComments(text);
+        code = HclLexer.withoutComments(text);
+        Matcher next = NEXT.matcher(code);
+        int line = 1;
+        for (int at = 0, counted = 0; next.find(at); ) {
+            for (; counted < next.start(); counted++) {
+                line += text.charAt(counted) == '\n' ? 1 : 0;
+            }
+            at = next.end();
+            if (next.group().equals("\"")) {
+                at = HclLexer.find(code, next.start(), "}\n");
+            } else if (!next.group().equals("}")) {
+                at = statement(next.group(), at, line);
+            } else if (blocks.size() > 1) {
+                blocks.pop();
+            }
+        }
     }
 
     /** The entries of a text, in their order. A block that {@code dynamic} makes counts like one that is written out. */
     public static List<Entry> of(String text) {
-        return List.copyOf(read(text).entries);
+        return List.copyOf(new HclOutline(text).entries);
     }
 
     /** The names of the variables that a job file declares. */
@@ -57,82 +68,25 @@ public final class HclOutline {
 
     /** The whole text, as a block without a name. */
     static Part tree(String text) {
-        return read(text).blocks.getLast();
+        return new HclOutline(text).blocks.getLast();
     }
 
-    private static HclOutline read(String text) {
-        HclOutline outline = new HclOutline(text);
-        while (outline.at < text.length()) {
-            outline.next();
-        }
-        return outline;
-    }
-
-    private void next() {
-        Matcher name = here(NAME);
-        if (name.lookingAt()) {
-            moveTo(name.end());
-            statement(name.group());
-        } else if (startsWith("\"")) {
-            skipUntil("}\n");
-        } else {
-            if (startsWith("}") && blocks.size() > 1) {
-                blocks.pop();
-            }
-            moveTo(at + 1);
-        }
-    }
-
-    private void statement(String word) {
-        Matcher label = here(LABEL);
-        String name = word.equals("dynamic") && label.lookingAt() ? label.group(1) : word;
+    /** Reads what follows the first word of a statement. Returns where its body begins, or its value ends. */
+    private int statement(String word, int from, int line) {
+        Matcher found = LITERAL.matcher(code).region(from, code.length());
+        String literal = found.lookingAt() ? found.group(1).replaceAll("^=\\s*+|\"", "") : "";
+        int sign = HclLexer.find(code, from, "={\n");
+        boolean isBlock = code.startsWith("{", sign);
+        boolean isDynamic = isBlock && word.equals("dynamic");
         Part parent = blocks.element();
-        int first = line;
-        String literal = word.equals("dynamic") ? "" : literal();
-        skipUntil("={\n");
-        boolean isBlock = startsWith("{");
-        Part part =
-                word.equals("content") ? parent : new Part(name, literal, first, word.equals("dynamic") || !isBlock);
+        Part part = isDynamic ? new Part(literal, "", line, true) : new Part(word, literal, line, !isBlock);
         if (!word.equals("content")) {
-            entries.add(new Entry(parent.name() + "." + name, first));
+            entries.add(new Entry(parent.name() + "." + part.name(), line));
             parent.parts().add(part);
         }
         if (isBlock) {
-            blocks.push(part);
-            moveTo(at + 1);
-        } else {
-            skipUntil("}\n");
+            blocks.push(word.equals("content") ? parent : part);
         }
-    }
-
-    private String literal() {
-        Matcher found = here(LITERAL);
-        return found.lookingAt()
-                ? Stream.of(found.group(1), found.group(2), found.group(3))
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElseThrow()
-                : "";
-    }
-
-    /** Goes to the next of these characters that is outside brackets, texts and comments. */
-    private void skipUntil(String ends) {
-        moveTo(HclLexer.find(code, at, ends));
-    }
-
-    private Matcher here(Pattern pattern) {
-        return pattern.matcher(code).region(at, code.length());
-    }
-
-    private boolean startsWith(String characters) {
-        return code.startsWith(characters, at);
-    }
-
-    private void moveTo(int position) {
-        for (; at < Math.min(position, text.length()); at++) {
-            if (text.charAt(at) == '\n') {
-                line++;
-            }
-        }
+        return isBlock ? sign + 1 : HclLexer.find(code, sign, "}\n");
     }
 }

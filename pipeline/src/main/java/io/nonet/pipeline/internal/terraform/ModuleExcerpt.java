@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.terraform;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.jobs.internal.render.Gaps;
 import io.nonet.jobs.internal.render.TemplateLanguage;
 import io.nonet.pipeline.internal.host.Sources;

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.terraform;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.topology.internal.HclLexer;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.terraform;
 
+import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.pipeline.internal.host.Sources;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.terraform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.outline.HclText;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.TerraformCode.Call;
 import java.io.IOException;

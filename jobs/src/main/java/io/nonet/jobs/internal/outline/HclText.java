@@ -1,4 +1,4 @@
-package io.nonet.pipeline.internal.terraform;
+package io.nonet.jobs.internal.outline;
 
 import io.nonet.topology.internal.HclLexer;
 import io.nonet.topology.internal.HclLexer.Dialect;
@@ -43,14 +43,14 @@ public final class HclText {
     }
 
     /** The entries of an expression that is an object, and is not computed by a loop. */
-    static Optional<Map<String, String>> object(String expression) {
+    public static Optional<Map<String, String>> object(String expression) {
         return expression.matches("(?s)\\{\\s*+(?!for ).*")
                 ? Optional.of(entries(expression.substring(1, HclLexer.find(expression, 1, "}"))))
                 : Optional.empty();
     }
 
     /** The arguments of a call, from the position after its opening bracket. */
-    static List<String> arguments(String text, int from) {
+    public static List<String> arguments(String text, int from) {
         List<String> arguments = new ArrayList<>();
         for (int at = next(text, from); at < text.length() && text.charAt(at) != ')'; ) {
             int end = HclLexer.find(text, at, ",)");
@@ -61,7 +61,7 @@ public final class HclText {
     }
 
     /** An expression with spaces in place of its comments and of the literal parts of its strings. */
-    static String code(String expression) {
+    public static String code(String expression) {
         return HclLexer.blank(expression, Dialect.HCL2, token -> token.isComment() || token.kind() == Kind.TEXT);
     }
 

@@ -1,4 +1,4 @@
-package io.nonet.pipeline.internal.terraform;
+package io.nonet.jobs.internal.outline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
