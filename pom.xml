@@ -189,7 +189,19 @@
             </dependency>
             <dependency>
                 <groupId>io.nonet</groupId>
+                <artifactId>nonet-trial</artifactId>
+                <type>test-jar</type>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
                 <artifactId>nonet-pipeline</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.nonet</groupId>
+                <artifactId>nonet-pipeline</artifactId>
+                <type>test-jar</type>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -108,6 +108,18 @@
             <type>test-jar</type>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-trial</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.nonet</groupId>
+            <artifactId>nonet-pipeline</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
         <!-- A fake cluster without machines, for tests. -->
         <dependency>
             <groupId>io.nonet</groupId>

@@ -1,22 +1,13 @@
 package io.nonet.cli.trial;
 
 import io.nonet.cli.command.CliCommand.CommandOptions;
-import io.nonet.cli.command.HumanText;
 import io.nonet.jobs.internal.settings.Settings;
-import io.nonet.jobs.internal.values.Hidden;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.pipeline.internal.host.Frontend;
-import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.read.JobFilter;
 import io.nonet.pipeline.internal.read.Repository;
-import io.nonet.pipeline.internal.repository.ChangedJobs;
-import io.nonet.pipeline.internal.repository.Changes;
-import io.nonet.pipeline.internal.repository.DeclaredSecrets;
-import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Shard;
-import io.nonet.pipeline.internal.request.RequestReader;
-import io.nonet.trial.internal.round.Phrases;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,63 +58,15 @@ final class JobChoice extends CommandOptions {
             Frontend frontend,
             List<String> names,
             boolean isDryRun) {
-        Host host = context().host().in(file.folder());
-        var unused = topology.inFile();
-        Repository.requireValid(file, new RequestReader(host, frontend));
-        List<JobEntry> jobs = file.jobs().stream()
-                .filter(job -> names.isEmpty() || names.contains(job.name()))
-                .map(job -> job.with(given.all()))
-                .toList();
-        List<String> notes = new ArrayList<>();
-        Optional<ChangedJobs> changed = (revision == null
-                        ? Changes.uncommitted(file.folder())
-                        : Optional.of(Changes.since(file.folder(), revision)))
-                .map(changes -> new ChangedJobs(file, changes));
-        if (revision != null) {
-            List<JobEntry> unlisted = names.isEmpty() ? changed.orElseThrow().unlisted() : List.of();
-            int all = jobs.size() + unlisted.size();
-            jobs = Stream.concat(
-                            changed.orElseThrow().among(jobs).stream(),
-                            unlisted.stream().map(job -> job.with(given.all())))
-                    .toList();
-            notes.add("Changed since " + revision.replaceFirst("^([0-9a-f]{12})[0-9a-f]{28,}$", "$1") + ": "
-                    + jobs.size() + " of " + HumanText.count(all, "job") + ".");
-            if (!unlisted.isEmpty()) {
-                notes.add("In no entry of " + file.name() + ", and tried all the same: "
-                        + Phrases.some(unlisted.stream().map(JobEntry::name).toList())
-                        + ". For other settings give them entries, or exclude them.");
-            }
-            notes.addAll(changed.orElseThrow().notes());
-        } else if (names.isEmpty()) {
-            List<String> unlisted = file.unlisted().stream()
-                    .map(path -> host.shown(path.toString()))
-                    .toList();
-            if (!unlisted.isEmpty()) {
-                host.say("nonet: in no entry of " + file.name() + ", and so tried only with --changed: "
-                        + Phrases.some(unlisted));
-            }
-        }
-        if (shard != null) {
-            int all = jobs.size();
-            jobs = Shard.parse(shard)
-                    .orElseThrow(() -> wrong(
-                            "--shard: expected the number of this machine, counted from 1, and the number of all, such as 2/4, found '"
-                                    + shard + "'"))
-                    .of(jobs);
-            notes.add("Shard " + shard + " has " + jobs.size() + " of " + HumanText.count(all, "job") + ".");
-        }
-        return new Repository(
-                host,
-                frontend,
-                file,
-                topology,
-                given,
-                jobs,
-                changed,
-                revision != null,
-                Hidden.of(DeclaredSecrets.of(file, host.environment())),
-                notes,
-                isDryRun,
-                renders || !isDryRun);
+        Optional<Shard> part = Optional.ofNullable(shard).map(this::parseShard);
+        return new JobFilter(names, Optional.ofNullable(revision), part, isDryRun, renders)
+                .choose(context().host().in(file.folder()), frontend, file, topology, given);
+    }
+
+    private Shard parseShard(String text) {
+        return Shard.parse(text)
+                .orElseThrow(() -> wrong(
+                        "--shard: expected the number of this machine, counted from 1, and the number of all, such as 2/4, found '"
+                                + text + "'"));
     }
 }

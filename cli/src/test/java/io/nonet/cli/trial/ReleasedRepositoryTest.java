@@ -16,11 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedRepositoryTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released/fourth");
 
-    private TestingRepository repository;
+    private TestingCliRepository repository;
 
     @BeforeEach
     void open(@TempDir Path folder) {
-        repository = new TestingRepository(folder);
+        repository = new TestingCliRepository(folder);
         repository.jobs("web.nomad", "other.nomad");
     }
 

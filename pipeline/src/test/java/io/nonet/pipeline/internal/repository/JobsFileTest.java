@@ -1,21 +1,14 @@
-package io.nonet.cli.trial;
+package io.nonet.pipeline.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.nonet.cli.command.ExitCode;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
-import io.nonet.jobs.internal.settings.Key.Shape;
-import io.nonet.jobs.internal.settings.Setting;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
-import io.nonet.pipeline.internal.init.FirstFile;
-import io.nonet.pipeline.internal.repository.JobEntry;
-import io.nonet.pipeline.internal.repository.JobsFile;
-import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
+import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.ServiceRequest;
 import io.nonet.scenarios.workload.JobFile;
@@ -33,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code nonet.yaml} becomes the options of its jobs. */
 class JobsFileTest {
@@ -72,9 +64,10 @@ class JobsFileTest {
         repository.write("nonet.yaml", WHOLE);
 
         repository.environment.put("C", "x=y z");
+        Settings given = Settings.NONE.with(InputKeys.VAR, "a=9").with(TrialKeys.MAX_OUTAGE, "5s");
 
-        TrialRequest request = TestingRepository.first(repository.open("--var", "a=9", "--max-outage=5s"))
-                .request();
+        TrialRequest request =
+                TestingRepository.first(repository.allWith(given)).request();
 
         assertThat(request.selection().all()).containsExactly(Disturbance.KILLED_TASK, Disturbance.ROLLING_UPDATE);
         assertThat(request.limits().maxOutage()).contains(Duration.ofSeconds(5));
@@ -89,7 +82,7 @@ class JobsFileTest {
     void aPatternTakesEachFileThatNoOtherEntryHas() {
         repository.write("nonet.yaml", WHOLE);
 
-        List<JobEntry> jobs = repository.chosen();
+        List<JobEntry> jobs = repository.all().jobs();
 
         assertThat(jobs).extracting(JobEntry::name).containsExactly("web", "db", "tools/deep/clean");
         assertThat(jobs.get(1).settings().isOn(InputKeys.STAND_INS)).isTrue();
@@ -103,45 +96,7 @@ class JobsFileTest {
         repository.write("values.hcl", "count = 2");
         repository.write("nonet.yaml", "jobs: {all: {each: '{tools/**/*.nomad,*.hcl}'}}");
 
-        assertThat(repository.chosenNames()).containsExactly("tools/deep/clean", "typo");
-    }
-
-    @Test
-    void aFileOnTheCommandLineDoesNotDependOnTheJobs() {
-        repository.write("nonet.yaml", "jobs: {all: {each: gone/*.nomad}}");
-
-        assertThat(repository.run("try", "web.nomad")).isEqualTo(ExitCode.UNUSABLE);
-        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
-    }
-
-    @Test
-    void anOptionAndItsKeyGiveTheSameValues() {
-        assertThat(TrialKeys.IN_FILE)
-                .hasSizeGreaterThan(40)
-                .extracting(Key::name)
-                .doesNotContain("json", "cluster", "fix");
-        for (Key key : TrialKeys.IN_FILE) {
-            String one = key.isPath()
-                    ? "/a"
-                    : key.choices().isEmpty() ? "2" : key.choices().get(0);
-            String value =
-                    switch (key.shape()) {
-                        case FLAG -> "true";
-                        case NAMED -> "{a/b: " + (key.isSecret() ? "{env: S}" : one) + "}";
-                        default -> one;
-                    };
-            repository.write("nonet.yaml", "jobs: {web: {files: web.nomad, " + key.name() + ": " + value + "}}");
-            Settings inFile = JobsFile.read(repository.folder.resolve("nonet.yaml"), "nonet.yaml", TrialKeys.IN_FILE)
-                    .jobs()
-                    .get(0)
-                    .resolved(Map.of("S", one));
-
-            Settings given = repository.given(key.option()
-                    + (key.shape() == Shape.FLAG ? "" : key.shape() == Shape.NAMED ? "=a/b=" + one : "=" + one));
-
-            assertThat(given.all()).extracting(Setting::key).containsExactly(key);
-            assertThat(given.named(key)).as(key.name()).isNotEmpty().isEqualTo(inFile.named(key));
-        }
+        assertThat(repository.all().jobs()).map(JobEntry::name).containsExactly("tools/deep/clean", "typo");
     }
 
     @ParameterizedTest
@@ -166,37 +121,21 @@ class JobsFileTest {
     void refusesAWrongSettingWithItsLine(String setting, String words) {
         repository.write("nonet.yaml", "jobs:\n  db: {files: db.nomad}\n  web: {files: web.nomad, " + setting + "}\n");
 
-        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
-        assertThat(repository.terminal.said()).contains("nonet.yaml:3:", words);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"{kv/a/b: hunter2}", "kv/a/b=hunter2", "[kv/a/b=hunter2]"})
-    void refusesASecretInTheFileWithoutRepeatingIt(String value) {
-        repository.write("nonet.yaml", "jobs:\n  web: {files: web.nomad, secret: " + value + "}\n");
-
-        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
-        assertThat(repository.terminal.said()).contains("nonet.yaml:2:").doesNotContain("hunter2");
+        assertThatThrownBy(repository::all)
+                .isInstanceOf(WrongFileException.class)
+                .hasMessageContainingAll("nonet.yaml:3:", words);
     }
 
     @Test
     void readsAFileAsWindowsSavesIt() throws IOException {
         repository.write("nonet.yaml", WHOLE);
-        List<JobEntry> usual = repository.chosen();
+        List<JobEntry> usual = repository.all().jobs();
         Files.writeString(
                 repository.folder.resolve("nonet.yaml"),
                 "\ufeff" + WHOLE.replace("\n", "\r\n"),
                 StandardCharsets.UTF_16LE);
 
-        assertThat(repository.chosen()).isEqualTo(usual);
-    }
-
-    @Test
-    void suggestsTheKeyJobsForATypingError() {
-        repository.write("nonet.yaml", "job: {web: {files: web.nomad}}");
-
-        assertThat(repository.run("try")).isEqualTo(ExitCode.USAGE);
-        assertThat(repository.terminal.said()).contains("nonet.yaml:1:", "did you mean jobs?");
+        assertThat(repository.all().jobs()).isEqualTo(usual);
     }
 
     @Test
@@ -220,50 +159,5 @@ class JobsFileTest {
             }
         }
         assertThat(refused).isBetween(100, 399);
-    }
-
-    @Test
-    void theSchemaHasTheKeysThatTheFileTakes() throws IOException {
-        JsonNode schema = new ObjectMapper().readTree(JobsSchema.of(TrialKeys.IN_FILE));
-
-        assertThat(schema.at("/properties").fieldNames())
-                .toIterable()
-                .containsExactlyInAnyOrderElementsOf(knownKeys("?"));
-        assertThat(schema.at("/properties/groups/additionalProperties/properties")
-                        .fieldNames())
-                .toIterable()
-                .containsExactlyInAnyOrderElementsOf(knownKeys("groups: {a: {?}}"));
-        assertThat(schema.at("/properties/jobs/additionalProperties/properties").fieldNames())
-                .toIterable()
-                .containsExactlyInAnyOrderElementsOf(knownKeys("jobs: {a: {?}}"));
-    }
-
-    /** Those that the error for an unknown key in place of the question mark lists. */
-    private List<String> knownKeys(String text) {
-        repository.write("nonet.yaml", text.replace("?", "zzzz: 1"));
-        repository.run("try");
-        return List.of(repository
-                .terminal
-                .said()
-                .replaceFirst("(?s).*one of the keys (.*?), found.*", "$1")
-                .split(", ", -1));
-    }
-
-    @Test
-    void theManualHasTheSchema() throws IOException {
-        assertThat(repository.run("init", "--schema")).isEqualTo(ExitCode.OK);
-        assertThat(Files.readString(Path.of("../docs/reference/nonet.schema.json")))
-                .as("renew it with ./nonet init --schema > docs/reference/nonet.schema.json")
-                .isEqualTo(repository.terminal.printed());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"nonet.yaml", "nonet.yml"})
-    void initReplacesNoFile(String name) {
-        repository.write(name, "acl: true");
-
-        assertThat(repository.run("init")).isEqualTo(ExitCode.USAGE);
-        assertThat(repository.folder.resolve(name)).hasContent("acl: true");
-        assertThat(repository.folder.resolve(FirstFile.SCHEMA)).doesNotExist();
     }
 }

@@ -1,10 +1,11 @@
-package io.nonet.cli.trial;
+package io.nonet.pipeline.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.pipeline.internal.read.Refusal;
 import io.nonet.pipeline.internal.read.Repository;
+import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.git.OldFiles;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class OtherValuesTest {
     void triesAJobWithTheValuesThatAChangeAffects(String file, String text, String jobs, String lastText) {
         repository.write(file, text);
 
-        assertThat(repository.chosenNames("--changed", "HEAD")).containsExactly(jobs.split(", ", -1));
+        assertThat(repository.namesChangedSince("HEAD")).containsExactly(jobs.split(", ", -1));
         assertThat(last().hcl()).matches("(?s)" + lastText);
     }
 
@@ -97,7 +98,7 @@ class OtherValuesTest {
     void leavesOtherFilesAlone(String file, String lines) {
         repository.write(file, lines.replace('~', '\n'));
 
-        assertThat(repository.chosen("--changed", "HEAD")).isEmpty();
+        assertThat(repository.namesChangedSince("HEAD")).isEmpty();
     }
 
     @Test
@@ -135,14 +136,12 @@ class OtherValuesTest {
                                 .toString());
             }
 
-            assertThat(repository.chosenNames("--changed", "HEAD"))
-                    .contains("service")
-                    .doesNotHaveDuplicates();
+            assertThat(repository.namesChangedSince("HEAD")).contains("service").doesNotHaveDuplicates();
         }
     }
 
     private JobFile last() {
-        Repository chosen = repository.open("--changed", "HEAD");
+        Repository chosen = repository.changedSince("HEAD");
         try (OldFiles git = new OldFiles()) {
             return chosen.read(chosen.jobs().get(chosen.jobs().size() - 1), git)
                     .request()

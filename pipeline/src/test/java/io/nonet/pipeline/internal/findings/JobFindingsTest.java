@@ -1,18 +1,20 @@
-package io.nonet.cli.trial;
+package io.nonet.pipeline.internal.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.settings.InputKeys;
+import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.Observation.JobTried.Details;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
-import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.read.Repository;
 import io.nonet.pipeline.internal.repository.FindingText;
+import io.nonet.pipeline.testing.TestingRepository;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
 import io.nonet.reports.model.JobFinding.Place;
@@ -227,7 +229,10 @@ class JobFindingsTest {
         assertThat(unused(tried(accept, Verdict.PASSED, passed("lost-client"))))
                 .extracting(JobFinding::id, JobFinding::place)
                 .containsExactly(tuple("unused-accept", new Place("nonet.yaml", 3)));
-        assertThat(unused(report(accept, ended(Verdict.PASSED, passed("lost-client")), "--stand-ins")))
+        assertThat(unused(report(
+                        accept,
+                        ended(Verdict.PASSED, passed("lost-client")),
+                        Settings.NONE.with(InputKeys.STAND_INS, "true"))))
                 .isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED, passed("killed-task")))).isEmpty();
         assertThat(unused(tried(accept, Verdict.PASSED))).isEmpty();
@@ -248,7 +253,7 @@ class JobFindingsTest {
     }
 
     private JobReport refused(String accept, String message) {
-        Repository jobs = open(accept);
+        Repository jobs = open(accept, Settings.NONE);
         JobResults results = new JobResults(jobs, false);
         results.examined(jobs.jobs().get(0), List.of(DryRun.refused("web.nomad", message)));
         return results.report().jobs().get(0);
@@ -262,16 +267,20 @@ class JobFindingsTest {
         return new TrialResult(verdict, "It has ended.", List.of(results), List.of());
     }
 
-    private JobReport report(String accept, TrialResult result, String... options) {
-        Repository jobs = open(accept, options);
+    private JobReport report(String accept, TrialResult result) {
+        return report(accept, result, Settings.NONE);
+    }
+
+    private JobReport report(String accept, TrialResult result, Settings given) {
+        Repository jobs = open(accept, given);
         JobResults results = new JobResults(jobs, false);
         results.tried(TestingRepository.first(jobs), TestingResults.outcome(result), Duration.ZERO);
         return results.report().jobs().get(0);
     }
 
-    private Repository open(String accept, String... options) {
+    private Repository open(String accept, Settings given) {
         repository.write("nonet.yaml", "jobs:\n  web: {files: web.nomad,\n    accept: [" + accept + "]}");
-        return repository.open(options);
+        return repository.allWith(given);
     }
 
     private static JobTried passed(String disturbance) {

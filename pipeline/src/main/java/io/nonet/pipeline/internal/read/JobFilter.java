@@ -1,0 +1,90 @@
+package io.nonet.pipeline.internal.read;
+
+import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.values.Hidden;
+import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.host.Frontend;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.repository.ChangedJobs;
+import io.nonet.pipeline.internal.repository.Changes;
+import io.nonet.pipeline.internal.repository.DeclaredSecrets;
+import io.nonet.pipeline.internal.repository.JobEntry;
+import io.nonet.pipeline.internal.repository.JobsFile;
+import io.nonet.pipeline.internal.repository.Shard;
+import io.nonet.pipeline.internal.request.RequestReader;
+import io.nonet.trial.internal.round.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses among the jobs of {@code nonet.yaml}.
+ *
+ * @param names of jobs; none for all
+ * @param revision since which they must have changed
+ * @param renders whether even a dry run runs render commands
+ */
+public record JobFilter(
+        List<String> names, Optional<String> revision, Optional<Shard> shard, boolean isDryRun, boolean renders) {
+    public JobFilter {
+        names = List.copyOf(names);
+    }
+
+    /** The jobs to try, with the given settings on top of their own. The host must be in the file's folder. */
+    public Repository choose(Host host, Frontend frontend, JobsFile file, TopologyChoice topology, Settings given) {
+        var unused = topology.inFile();
+        Repository.requireValid(file, new RequestReader(host, frontend));
+        List<JobEntry> jobs = file.jobs().stream()
+                .filter(job -> names.isEmpty() || names.contains(job.name()))
+                .map(job -> job.with(given.all()))
+                .toList();
+        List<String> notes = new ArrayList<>();
+        Optional<ChangedJobs> changed = revision.map(base -> Changes.since(file.folder(), base))
+                .or(() -> Changes.uncommitted(file.folder()))
+                .map(changes -> new ChangedJobs(file, changes));
+        if (revision.isPresent()) {
+            List<JobEntry> unlisted = names.isEmpty() ? changed.orElseThrow().unlisted() : List.of();
+            int all = jobs.size() + unlisted.size();
+            jobs = Stream.concat(
+                            changed.orElseThrow().among(jobs).stream(),
+                            unlisted.stream().map(job -> job.with(given.all())))
+                    .toList();
+            notes.add("Changed since " + revision.get().replaceFirst("^([0-9a-f]{12})[0-9a-f]{28,}$", "$1") + ": "
+                    + jobs.size() + " of " + Phrases.count(all, "job") + ".");
+            if (!unlisted.isEmpty()) {
+                notes.add("In no entry of " + file.name() + ", and tried all the same: "
+                        + Phrases.some(unlisted.stream().map(JobEntry::name).toList())
+                        + ". For other settings give them entries, or exclude them.");
+            }
+            notes.addAll(changed.orElseThrow().notes());
+        } else if (names.isEmpty()) {
+            List<String> unlisted = file.unlisted().stream()
+                    .map(path -> host.shown(path.toString()))
+                    .toList();
+            if (!unlisted.isEmpty()) {
+                host.say("nonet: in no entry of " + file.name() + ", and so tried only with --changed: "
+                        + Phrases.some(unlisted));
+            }
+        }
+        if (shard.isPresent()) {
+            int all = jobs.size();
+            jobs = shard.get().of(jobs);
+            notes.add("Shard " + shard.get().number() + "/" + shard.get().count() + " has " + jobs.size() + " of "
+                    + Phrases.count(all, "job") + ".");
+        }
+        return new Repository(
+                host,
+                frontend,
+                file,
+                topology,
+                given,
+                jobs,
+                changed,
+                revision.isPresent(),
+                Hidden.of(DeclaredSecrets.of(file, host.environment())),
+                notes,
+                isDryRun,
+                renders || !isDryRun);
+    }
+}
