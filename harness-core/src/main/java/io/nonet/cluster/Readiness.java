@@ -49,6 +49,9 @@ public final class Readiness {
     /** A server that was down gets its vote back after 10 s, so a wait of this length is worth a word. */
     private static final Duration LONG_WAIT = Duration.ofSeconds(15);
 
+    /** About the processor's time for one, which is more than a call to a nearby agent takes. */
+    private static final Duration TLS_HANDSHAKE = Duration.ofMillis(20);
+
     private final Cluster cluster;
     private final List<AgentSystem> systems;
     /** A stage is checked once the one before it holds: without leaders, the other checks would all fail. Cheap checks come first. */
@@ -272,21 +275,27 @@ public final class Readiness {
     /** The conditions that do not hold, each with its problems. */
     private Map<Condition, List<String>> failing(Collection<Condition> conditions) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
-        for (Condition condition : conditions) {
-            // Not in parallel: calls to one agent share a connection, and a TLS handshake takes longer than a call.
-            try {
-                failing.put(condition, condition.problems());
-            } catch (NoAgreedLeaderException | ClientException | MachineException e) {
-                if (e instanceof ClientException call) {
-                    call.throwIfIncompleteAnswer();
-                }
-                failing.put(condition, List.of(String.valueOf(e.getMessage())));
-            }
+        if (cluster.roundTrip().compareTo(TLS_HANDSHAKE) > 0) {
+            failing.putAll(Parallel.byItem(List.copyOf(conditions), Readiness::problemsOf));
+        } else {
+            // Calls to one agent then share a connection.
+            conditions.forEach(condition -> failing.put(condition, problemsOf(condition)));
         }
         failing.replaceAll(
                 (condition, problems) -> problems.stream().filter(this::counts).toList());
         failing.values().removeIf(List::isEmpty);
         return failing;
+    }
+
+    private static List<String> problemsOf(Condition condition) {
+        try {
+            return condition.problems();
+        } catch (NoAgreedLeaderException | ClientException | MachineException e) {
+            if (e instanceof ClientException call) {
+                call.throwIfIncompleteAnswer();
+            }
+            return List.of(String.valueOf(e.getMessage()));
+        }
     }
 
     private boolean counts(String problem) {

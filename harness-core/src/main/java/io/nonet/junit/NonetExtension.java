@@ -2,10 +2,14 @@ package io.nonet.junit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.observe.Observation;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
@@ -16,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
@@ -145,16 +150,27 @@ public final class NonetExtension
         try {
             test.proceed();
         } catch (RuntimeException | AssertionError failure) {
-            if (cluster.timeStalled().compareTo(stalled) > 0 && TestRun.isDefinite(failure)) {
-                if (context.getRequiredTestClass().isAnnotationPresent(Scenario.class)) {
-                    throw new VacuousScenarioError("this computer stays connected to the cluster", failure);
+            // A trial knows what a stall explains.
+            if (cluster.timeStalled().compareTo(stalled) > 0
+                    && !TestFailure.isAbort(failure)
+                    && cluster.timeline()
+                            .snapshot()
+                            .values(Observation.JobTried.class)
+                            .isEmpty()) {
+                if (context.getRequiredTestClass().isAnnotationPresent(Scenario.class) && dependsOnTiming(failure)) {
+                    throw new StalledConnectionError(Story.reason(failure), failure);
                 }
-                new Story(cluster.timeline())
-                        .warn(
-                                "This computer's connection to the cluster was interrupted during the test, which may explain its failure.");
+                new Story(cluster.timeline()).warn(StalledConnectionError.DOUBT);
             }
             throw failure;
         }
+    }
+
+    private static boolean dependsOnTiming(Throwable failure) {
+        return failure instanceof AssertionError
+                || failure instanceof ConditionTimeoutException
+                || failure instanceof ClientException
+                || failure instanceof MachineException;
     }
 
     /** The dynamic tests of a factory share its run. JUnit does not tell the factory of their failures. */

@@ -5,12 +5,14 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
+import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.ObservationListener;
@@ -64,6 +66,8 @@ record ScenarioRunner(
         Optional<String> cluster,
         Map<String, Topology> topologies,
         Map<String, String> tags) {
+    private static final int MOST_REPEATS = 2;
+
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
     int run() {
         Terminal terminal = context.terminal();
@@ -107,12 +111,26 @@ record ScenarioRunner(
                         .ifPresent(topology -> request.filters(fitting(scenario, topology, progress)));
                 progress.scenario = scenario.name();
                 progress.say(introduction(scenario));
-                launcher.execute(request.build(), progress);
+                runAndRepeatStalled(launcher, request, progress, MOST_REPEATS);
                 if (progress.outcomes().exitCode() == ExitCode.USAGE) {
                     // The input is wrong for the remaining runs, too.
                     return;
                 }
             }
+        }
+    }
+
+    private static void runAndRepeatStalled(
+            Launcher launcher, LauncherDiscoveryRequestBuilder tests, ScenarioProgress progress, int repeats) {
+        progress.stalled.clear();
+        launcher.execute(tests.build(), progress);
+        if (repeats > 0 && !progress.stalled.isEmpty()) {
+            progress.say("Repeating " + HumanText.count(progress.stalled.size(), "test")
+                    + ", since the connection was interrupted.");
+            progress.outcomes.removeAll(progress.stalled.values());
+            LauncherDiscoveryRequestBuilder again = LauncherDiscoveryRequestBuilder.request();
+            progress.stalled.keySet().forEach(id -> again.selectors(selectUniqueId(id)));
+            runAndRepeatStalled(launcher, again, progress, repeats - 1);
         }
     }
 
@@ -143,6 +161,10 @@ record ScenarioRunner(
         private final Clock clock;
         private final List<TestOutcome> outcomes = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
+
+        /** The outcomes that an interrupted connection has spoilt, by JUnit's ids of their tests. */
+        private final Map<String, TestOutcome> stalled = new LinkedHashMap<>();
+
         private String scenario = "";
         private Instant started;
         private Optional<Path> folder = Optional.empty();
@@ -187,6 +209,9 @@ record ScenarioRunner(
                 Duration took = Duration.between(started, clock.instant());
                 TestOutcome outcome = new TestOutcome(scenario, name(test), took, code(test, result), folder);
                 outcomes.add(outcome);
+                if (result.getThrowable().orElse(null) instanceof StalledConnectionError) {
+                    stalled.put(test.getUniqueId(), outcome);
+                }
                 if (folder.isEmpty()) {
                     result.getThrowable().ifPresent(failure -> say("  " + failure));
                 }

@@ -47,20 +47,22 @@ final class Tunnel {
                 RemoteStream stream = connect.get().orElseThrow(ConnectException::new)) {
             client.setTcpNoDelay(true);
             CountDownLatch sent = new CountDownLatch(1);
-            SshAccess.inBackground("read on port " + port(), () -> {
-                try {
-                    stream.sendAll(client.getInputStream());
-                } catch (IOException e) {
-                    stream.close();
-                } finally {
-                    sent.countDown();
-                }
-            });
+            SshAccess.inBackground("read on port " + port(), () -> send(client, stream, sent));
             stream.receiveAll(client.getOutputStream());
             client.shutdownOutput();
             sent.await();
         } catch (IOException | InterruptedException e) {
             LOG.trace("A connection to port {} has broken", port(), e);
+        }
+    }
+
+    private static void send(Socket client, RemoteStream stream, CountDownLatch done) {
+        try {
+            stream.sendAll(client.getInputStream());
+        } catch (IOException e) {
+            stream.close();
+        } finally {
+            done.countDown();
         }
     }
 

@@ -233,15 +233,19 @@ public final class Clients implements AutoCloseable {
                         call, dialer(asked), Optional::empty, timeout.plus(travel(asked)), cluster.timeline()::nanos));
         new Waits(cluster.timeline())
                 .until("service " + asked.service() + " has a first record", TO_CARRY, () -> {
-                    try {
-                        records.open(listed.get().stream()
-                                .min(Comparator.comparing(Target::toString))
-                                .orElseThrow(() -> new IOException(Requests.NO_INSTANCE))
-                                .socketAddress());
-                        return Optional.empty();
-                    } catch (IOException e) {
-                        return Optional.ofNullable(e.getMessage());
+                    List<String> errors = new ArrayList<>();
+                    // Only one of them may take writes.
+                    for (Target target : listed.get().stream()
+                            .sorted(Comparator.comparing(Target::toString))
+                            .toList()) {
+                        try {
+                            records.open(target.socketAddress());
+                            return Optional.empty();
+                        } catch (IOException e) {
+                            errors.add(String.valueOf(e.getMessage()));
+                        }
                     }
+                    return Optional.of(errors.isEmpty() ? Requests.NO_INSTANCE : errors.get(0));
                 })
                 .ifPresent(why -> {
                     throw new InconclusiveException("Your records fail before any disturbance. Service "
