@@ -25,7 +25,7 @@ public enum Binaries {
 
     private static final String VARIABLE = "NONET_DROPLET_BINARIES";
 
-    /** @param option goes before the environment; the caller has checked it */
+    /** The option, which the caller has checked, goes before the environment. */
     public static Binaries choose(Optional<String> option, Map<String, String> environment) {
         String word = option.orElse(environment.getOrDefault(VARIABLE, ""));
         return switch (word.toLowerCase(Locale.ROOT)) {

@@ -91,6 +91,6 @@ public record SlowAnswers(Requests requests, Duration answer) {
 
     /** The {@code shutdown_delay} with which a stop cuts none off, in whole seconds. */
     public Duration safeDelay() {
-        return answer.plus(TO_LEARN).withNanos(0);
+        return Duration.ofSeconds(answer.plus(TO_LEARN).toSeconds());
     }
 }
