@@ -63,7 +63,8 @@ public record Quote(LaunchPlan plan, String image, Subnet range, List<Line> line
     /** Such as {@code 9 droplets in sgp1 (6 × s-1vcpu-1gb, 3 × s-1vcpu-2gb): $0.10715 an hour}. */
     @Override
     public String toString() {
-        return plan.topology().nodes().size() + " droplets in " + plan.region() + " ("
+        int droplets = plan.topology().nodes().size();
+        return droplets + (droplets == 1 ? " droplet in " : " droplets in ") + plan.region() + " ("
                 + lines.stream().map(line -> line.count() + " × " + line.size()).collect(Collectors.joining(", "))
                 + "): " + dollars(hourly()) + " an hour";
     }

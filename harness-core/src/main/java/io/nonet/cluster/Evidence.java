@@ -46,7 +46,14 @@ public final class Evidence {
 
     private static void collect(Topology topology, Machine machine, RunFolder folder, Redaction ofRun) {
         NodeSpec node = machine.node();
-        Redaction redaction = ofRun.and(secrets(machine));
+        Map<String, String> files = new LinkedHashMap<>();
+        Stream.concat(
+                        Stream.of(NodeFiles.ENVIRONMENT),
+                        Stream.of(Agent.values())
+                                .filter(node::runs)
+                                .map(agent -> agent == Agent.CONSUL ? CONSUL : NOMAD))
+                .forEach(path -> files.put(path, orReason(() -> read(machine, path))));
+        Redaction redaction = ofRun.and(secrets(files));
         String prefix = "nodes/" + node.name() + "/";
         for (Service service : Service.values()) {
             String log = orReason(() -> machine.log(service, LOG_LINES));
@@ -54,7 +61,6 @@ public final class Evidence {
                 folder.attach(prefix + service.label() + ".log", log, redaction);
             }
         }
-        List<String> files = new ArrayList<>(List.of(NodeFiles.ENVIRONMENT));
         Map<String, String> commands = new LinkedHashMap<>();
         commands.put("packet-filter", "nft list ruleset");
         commands.put("toxiproxy-links", "toxiproxy-cli list");
@@ -65,31 +71,32 @@ public final class Evidence {
             }
         }
         if (node.runs(Agent.CONSUL)) {
-            files.add(CONSUL);
             commands.put("consul-members", "consul members");
+        }
+        // A client would only pass these on to a server.
+        if (node.is(Agent.CONSUL.servers())) {
             commands.put("consul-raft-peers", "consul operator raft list-peers");
         }
-        if (node.runs(Agent.NOMAD)) {
-            files.add(NOMAD);
+        if (node.is(Agent.NOMAD.servers())) {
             commands.put("nomad-members", "nomad server members");
             commands.put("nomad-raft-peers", "nomad operator raft list-peers");
             commands.put("nomad-nodes", "nomad node status");
         }
-        files.forEach(path -> folder.attach(
-                prefix + path.substring(path.lastIndexOf('/') + 1), orReason(() -> read(machine, path)), redaction));
+        files.forEach(
+                (path, text) -> folder.attach(prefix + path.substring(path.lastIndexOf('/') + 1), text, redaction));
         commands.forEach((name, command) ->
                 folder.attach(prefix + name + ".txt", orReason(() -> output(machine, command)), redaction));
     }
 
-    private static List<String> secrets(Machine machine) {
+    private static List<String> secrets(Map<String, String> files) {
         List<String> keys = new ArrayList<>();
         for (String path : List.of(CONSUL, NOMAD)) {
             try {
-                JsonNode configuration = JSON.readTree(read(machine, path));
+                JsonNode configuration = JSON.readTree(files.getOrDefault(path, "{}"));
                 keys.addAll(configuration.findValuesAsText("encrypt"));
                 keys.addAll(configuration.findValuesAsText("token"));
                 configuration.at("/acl/tokens").forEach(token -> keys.add(token.asText()));
-            } catch (MachineException | JsonProcessingException e) {
+            } catch (JsonProcessingException e) {
                 // Without a readable configuration there is no key to redact.
             }
         }

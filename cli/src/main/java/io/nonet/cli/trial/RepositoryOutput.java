@@ -84,8 +84,8 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                     && finding.advice().isEmpty()
                     && told.add(finding.id())) {
                 FindingType.of(finding.id())
-                        .ifPresent(type ->
-                                lines.addAll(Paragraphs.wrap("What to do: " + FindingType.plain(type.remedy()), 4)));
+                        .flatMap(FindingType::specificRemedy)
+                        .ifPresent(remedy -> lines.addAll(Paragraphs.wrap("What to do: " + remedy, 4)));
             }
         }
         for (Advice change :
@@ -93,6 +93,12 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             lines.add("");
             lines.addAll(Paragraphs.wrap("Change " + change.stanza() + ": " + change.why()));
             change.lines().lines().forEach(line -> lines.add("    " + line));
+        }
+        if (results.trialOf(job.name()).stream()
+                .flatMap(trial -> trial.result().disturbances().stream())
+                .anyMatch(FindingType.SINGLE_DOWNTIME::isIn)) {
+            lines.addAll(List.of(
+                    "", "  To accept the downtime of a single instance, add under this job:", "    recovery: true"));
         }
         List<String> entries = toAccept(shown);
         if (!entries.isEmpty()) {

@@ -12,6 +12,7 @@ import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
 import io.nonet.scenarios.trial.TrialResult;
+import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,40 +24,98 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a trial for a terminal: one sentence, the failures, and then the evidence.
+ * The result of a trial for a terminal: the worst problem, all problems, and what the result leaves open.
  *
  * @param shown the name of a job file for the user
- * @param isVerbose whether it also has what asks for nothing
+ * @param isVerbose whether it also has each disturbance, the evidence and all notes
  */
 record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVerbose) {
     List<String> lines() {
         TrialResult result = outcome.result();
         List<JobTried> tried = result.disturbances();
-        List<Claim> claims = TrialClaims.of(tried);
-        String sentence = "Result: " + OutcomeWords.result(outcome)
-                + (result.substitutes().standIns() ? ", with stand-ins" : "")
-                + (tried.isEmpty() ? "" : " – " + TrialSummary.of(tried)) + "."
-                + claims.stream()
-                        .map(claim -> " " + TrialClaims.sentence(claim))
-                        .collect(Collectors.joining());
+        List<Problem> problems = Problems.of(tried);
         // Scripts read by line.
         List<String> lines = new ArrayList<>(
-                Table.wrap(sentence, Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
+                Table.wrap(headline(problems), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
-        lines.addAll(new FailureText(tried, shown, isVerbose).lines());
+        Stream<String> emptyVolumes = tried.stream()
+                .flatMap(one -> one.findings().stream())
+                .filter(FindingType.EMPTY_VOLUME::matches)
+                .map(Finding::text)
+                .distinct();
+        Stream.concat(emptyVolumes, SingleText.sentences(tried).stream())
+                .forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
+        lines.addAll(new ProblemText(tried, shown, isVerbose).lines(problems));
         lines.addAll(questions(tried));
+        lines.addAll(isVerbose || tried.isEmpty() ? allEvidence(tried) : briefEvidence(tried, problems.isEmpty()));
+        return lines;
+    }
+
+    /** The same, and then what to run next after this command. */
+    List<String> lines(String command) {
+        List<JobTried> tried = outcome.result().disturbances();
+        return Stream.concat(lines().stream(), NextCommand.lines(tried, Problems.of(tried), command).stream())
+                .toList();
+    }
+
+    private String headline(List<Problem> problems) {
+        List<JobTried> tried = outcome.result().disturbances();
+        String verdict = "Result: " + OutcomeWords.result(outcome)
+                + (outcome.result().substitutes().standIns() ? ", with stand-ins" : "");
+        if (tried.isEmpty()) {
+            return verdict + ".";
+        } else if (!problems.isEmpty()) {
+            return verdict + " – job " + ProblemTitle.of(problems.get(0)) + ".";
+        }
+        return verdict + " – " + TrialSummary.ofDisturbances(tried) + "."
+                + TrialClaims.of(tried).stream()
+                        .map(claim -> " " + TrialClaims.sentence(claim))
+                        .collect(Collectors.joining());
+    }
+
+    /** A job that has problems needs no list of what a pass would leave open. */
+    private List<String> briefEvidence(List<JobTried> tried, boolean hasNoProblem) {
+        List<String> texts = new ArrayList<>();
+        List<JobTried> passed = Survival.byDisturbance(tried).stream()
+                .map(Survival::together)
+                .filter(Survival::survived)
+                .toList();
+        if (!passed.isEmpty()) {
+            texts.add(passed.stream().map(JobTried::disturbance).collect(Collectors.joining(", ", "Passed: ", ".")));
+        }
+        Map<List<?>, String> notes = new LinkedHashMap<>();
+        tried.forEach(one -> notesOf(one)
+                .forEach(note -> notes.putIfAbsent(
+                        List.of(Survival.job(one), note.id(), note.location()),
+                        "Note (" + subject(one, tried) + one.disturbance() + "): " + note.text())));
+        texts.addAll(notes.values());
+        outcome.result().substitutes().madeUp().forEach(text -> texts.add("Made up: " + text));
+        if (hasNoProblem) {
+            if (!Survival.asked(tried).isEmpty()) {
+                texts.add("Asked: " + Phrases.some(Survival.asked(tried)));
+            }
+            texts.addAll(evidence(TrialClaims.of(tried)));
+            OutcomeWords.notChecked(outcome).forEach(text -> texts.add("Not checked: " + text));
+        }
+        texts.add("The report and --verbose have each disturbance, and all details.");
+        return Stream.concat(Stream.of(""), texts.stream().flatMap(text -> Paragraphs.wrap(text, 0).stream()))
+                .toList();
+    }
+
+    private List<String> allEvidence(List<JobTried> tried) {
+        List<String> lines = new ArrayList<>();
         if (!tried.isEmpty()) {
             lines.add("");
             lines.addAll(table(tried, Terminal.textWidth()));
             Survival.rule(tried).ifPresent(rule -> lines.addAll(Table.wrap(rule, Terminal.textWidth())));
         }
-        lines.addAll(Paragraphs.list("Evidence:", evidence(claims)));
+        lines.addAll(Paragraphs.list("Evidence:", evidence(TrialClaims.of(tried))));
         lines.addAll(Paragraphs.list("Notes:", notes(tried)));
         lines.addAll(Paragraphs.list("Assumed:", outcome.assumed()));
-        lines.addAll(Paragraphs.list("Made up:", result.substitutes().madeUp()));
+        lines.addAll(Paragraphs.list("Made up:", outcome.result().substitutes().madeUp()));
         lines.addAll(Paragraphs.list("Asked:", Survival.asked(tried)));
         lines.addAll(Paragraphs.list("Not checked:", OutcomeWords.notChecked(outcome)));
-        lines.addAll(Paragraphs.list("Tried on:", isVerbose ? Survival.clusters(tried) : List.of()));
+        lines.addAll(Paragraphs.list("Tried on:", Survival.clusters(tried)));
         return lines;
     }
 
@@ -100,29 +159,28 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     /** Each once, with its disturbances. */
     private List<String> notes(List<JobTried> tried) {
         List<String> notes = new ArrayList<>();
-        byText(tried, one -> notesOf(one)
+        byText(tried, one -> Stream.concat(
+                                Survival.singles(one).stream(), notesOf(one).map(Finding::text))
                         .map(text ->
                                 (Survival.hasSeveralJobs(tried) ? ", job " + Survival.job(one) : "") + ": " + text))
                 .forEach((text, labels) -> notes.add(labels + text));
         return notes;
     }
 
-    private Stream<String> notesOf(JobTried one) {
+    private Stream<Finding> notesOf(JobTried one) {
         boolean hasFailed = one.verdict() == Verdict.FAILED;
-        Stream<String> found = one.findings().stream()
+        return one.findings().stream()
                 .filter(finding ->
                         finding.kind().equals(Finding.NOTE) && !one.reason().contains(finding.text()))
                 .filter(finding -> switch (FindingType.gravityOf(finding)) {
                     case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
                     case DETAIL -> isVerbose;
-                    default -> true;
-                })
-                .map(Finding::text);
-        return Stream.concat(hasFailed ? Stream.empty() : Survival.singles(one).stream(), found);
+                    default -> !FindingType.EMPTY_VOLUME.matches(finding);
+                });
     }
 
     /** Each text of some results, with the disturbances that have it. */
-    static Map<String, String> byText(List<JobTried> tried, Function<JobTried, Stream<String>> texts) {
+    private static Map<String, String> byText(List<JobTried> tried, Function<JobTried, Stream<String>> texts) {
         Map<String, String> labels = new LinkedHashMap<>();
         for (JobTried one : tried) {
             texts.apply(one)

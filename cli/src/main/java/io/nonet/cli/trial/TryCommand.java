@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
         name = "try",
         header = "Test whether your job survives failures, and show what to change if not.",
         description = {
-            "Runs job files on new clusters that fit them, and disturbs the jobs while it sends them requests. Prints the result, the lines to change, and the evidence.",
+            "Runs job files on new clusters that fit them, and disturbs the jobs while it sends them requests. Prints their problems, the worst first, with the lines to change.",
             "Without a file it tries all jobs of nonet.yaml, each on its own. ./nonet init writes that file.",
             "Exit codes: 0 survived, 1 not survived, 2 inconclusive or came back but not checked, 3 unsupported"
                     + " environment."
@@ -78,7 +78,9 @@ public final class TryCommand extends CliCommand {
                     "A job file: HCL as for nomad job run, or JSON as nomad job inspect prints it; - reads standard input. Several files, or a folder with some, run together. Or the names of jobs in nonet.yaml. Default: all of those.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--verbose", description = "Print each step and each wait, and all notes of the result.")
+    @Option(
+            names = "--verbose",
+            description = "Print each step and each wait, and the result of each disturbance with all notes.")
     private boolean verbose;
 
     @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -111,7 +113,9 @@ public final class TryCommand extends CliCommand {
     @Override
     protected void arrangeHelp(CommandLine line) {
         new HelpGroups()
-                .add("For a first run", "--against --from --stand-ins --var --var-file --max-outage --dry-run --help")
+                .add(
+                        "For a first run",
+                        "--against --from --stand-ins --var --var-file --recovery --max-outage --dry-run --help")
                 .add("The jobs of nonet.yaml", "--changed --shard --render")
                 .add("Mending the files", "--fix --write")
                 .add(
@@ -322,6 +326,14 @@ public final class TryCommand extends CliCommand {
         return ExitCode.of(outcome);
     }
 
+    /** This command in Docker, without values that may be secret. */
+    private String typed() {
+        List<String> words = new ArrayList<>(arguments);
+        words.addAll(job.settings().words(TrialKeys.IN_FILE));
+        words.addAll(job.settings().words(List.of(ClusterChoice.CLUSTER, TopologyKeys.NO_CONFIG)));
+        return "./nonet try " + HumanText.commandLine(words);
+    }
+
     /** Prints what a person waits for. */
     private void tell(TrialOutcome trial) {
         warn(trial.result().warnings());
@@ -331,7 +343,7 @@ public final class TryCommand extends CliCommand {
             if (Terminal.printsToTerminal()) {
                 terminal.print("");
             }
-            new TrialText(trial, context.host()::shown, verbose).lines().forEach(terminal::print);
+            new TrialText(trial, context.host()::shown, verbose).lines(typed()).forEach(terminal::print);
         }
     }
 }

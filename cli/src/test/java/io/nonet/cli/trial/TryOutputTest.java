@@ -35,6 +35,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TryOutputTest {
@@ -62,7 +63,7 @@ class TryOutputTest {
 
     @Test
     void resultTableFitsATerminal() {
-        List<String> lines = lines(result(List.of(
+        List<String> lines = verbose(result(List.of(
                 tried("isolated-consul-leader", Verdict.PASSED, 0, List.of()),
                 tried("drained-client", Verdict.FAILED, 123_456, List.of(ADVICE)),
                 tried("rolling-update", Verdict.FAILED, 1, List.of(ADVICE)),
@@ -72,7 +73,10 @@ class TryOutputTest {
                 .anyMatch(line -> line.matches("isolated-consul-leader +yes +0 of 123456 +– +0.3 s +not down"));
         assertThat(lines).anyMatch(line -> line.matches("drained-client +no +123456 of 123456 .*"));
         assertThat(lines)
-                .contains("full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":", "  because", "    group \"g\" {");
+                .contains(
+                        "full-disk, " + Survival.result(Verdict.UNSUPPORTED) + ":",
+                        "  because",
+                        "      shutdown_delay = \"5s\"");
         assertThat(lines)
                 .filteredOn(line -> line.contains("Change shutdown_delay"))
                 .hasSize(1);
@@ -110,7 +114,7 @@ class TryOutputTest {
                 ofJob("lost-client", "web", Verdict.PASSED),
                 ofJob("lost-client", "db", Verdict.FAILED)));
 
-        assertThat(lines(result).stream().filter(line -> line.matches("[a-z-]+  .*")))
+        assertThat(verbose(result).stream().filter(line -> line.matches("[a-z-]+  .*")))
                 .map(line -> line.replaceAll(" +", " "))
                 .satisfiesExactly(
                         row -> assertThat(row).startsWith("killed-task all yes 2 of 20"),
@@ -129,7 +133,7 @@ class TryOutputTest {
         TrialResult result = new TrialResult(Verdict.INCONCLUSIVE, "use --check", List.of(tried), List.of());
 
         assertThat(List.of(
-                        String.join("\n", lines(result)),
+                        String.join("\n", verbose(result)),
                         json("worker.nomad", result).toString(),
                         page(folder, result)))
                 .allSatisfy(text ->
@@ -146,7 +150,7 @@ class TryOutputTest {
         String page = page(folder, result);
 
         assertThat(List.of(
-                        String.join("\n", lines(result)),
+                        String.join("\n", verbose(result)),
                         page.substring(page.indexOf("<body"), page.indexOf("id=\"timeline\""))))
                 .allSatisfy(text -> assertThat(text)
                         .containsSubsequence("drained-client", "shutdown_delay", "2 of 123456")
@@ -164,7 +168,7 @@ class TryOutputTest {
     }
 
     @Test
-    void aSharedCauseIsToldOnceAndAFailureWithoutAdviceGetsARemedy() {
+    void aSharedCauseIsToldOnceAndAFailureWithoutOneGetsNoGeneralRemedy() {
         Finding cause = FindingType.OUT_OF_MEMORY.finding("the kernel's kill");
         String text = String.join(
                 "\n",
@@ -175,12 +179,8 @@ class TryOutputTest {
 
         assertThat(text.replaceAll("\\s+", " "))
                 .containsSubsequence(
-                        "a silence",
-                        "a lack",
-                        cause.text(),
-                        FindingType.plain(FindingType.OUT_OF_MEMORY.remedy()),
-                        "a wait",
-                        FindingType.plain(FindingType.STUCK_DRAIN.remedy()))
+                        "a lack", cause.text(), FindingType.plain(FindingType.OUT_OF_MEMORY.remedy()), "a wait")
+                .doesNotContain(FindingType.plain(FindingType.STUCK_DRAIN.remedy()))
                 .containsOnlyOnce(cause.text());
     }
 
@@ -221,13 +221,53 @@ class TryOutputTest {
         TrialResult result = new TrialResult(Verdict.PASSED, "because", List.of(sound), List.of());
 
         assertThat(String.join("\n", lines(result))).contains("two copies").doesNotContain("open ones");
-        assertThat(String.join("\n", new TrialText(TestingResults.outcome(result), name -> name, true).lines()))
-                .contains("open ones");
+        assertThat(String.join("\n", verbose(result))).contains("open ones");
         assertThat(page(folder, result)).contains("open ones");
+    }
+
+    @Test
+    void problemsComeOnceAndTheWorstFirst() {
+        Finding outage = FindingType.OUTAGE.finding("a silence");
+        Finding ofASingle = FindingType.SINGLE_DOWNTIME.finding("of one");
+        Finding loss = FindingType.UNUSED_VOLUME.finding("a loss");
+
+        List<Problem> problems = Problems.of(List.of(
+                with("killed-task", Verdict.FAILED, outage, ofASingle, loss),
+                with("changed-key", Verdict.FAILED, outage, ofASingle, FindingType.TEMPLATE_RESTART.finding("why")),
+                with("lost-client", Verdict.FAILED, outage, FindingType.UNHEALTHY.finding("a lack")),
+                with("rolling-update", Verdict.FAILED, outage, ofASingle, loss)));
+
+        assertThat(problems)
+                .map(problem -> problem.severity() + " " + problem.disturbances())
+                .containsExactly(
+                        "LOSES_DATA [killed-task, rolling-update]",
+                        "NEVER_RECOVERS [lost-client]",
+                        "AVOIDABLE_OUTAGE [changed-key]",
+                        "SINGLE_DOWNTIME [killed-task, rolling-update]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PINNED, try --recovery", "UNUSED_VOLUME, try --records", "NOT_BACK, report"})
+    void recoveryIsOfferedOnlyIfNothingIsWorse(FindingType other, String next) {
+        JobTried single = with(
+                "killed-task",
+                Verdict.FAILED,
+                FindingType.OUTAGE.finding("a silence"),
+                FindingType.SINGLE_DOWNTIME.finding("of one"),
+                other.finding("more"));
+
+        assertThat(new TrialText(TestingResults.outcome(result(List.of(single))), name -> name, false).lines("try"))
+                .last()
+                .asString()
+                .contains(next);
     }
 
     private static List<String> lines(TrialResult result) {
         return new TrialText(TestingResults.outcome(result), name -> name, false).lines();
+    }
+
+    private static List<String> verbose(TrialResult result) {
+        return new TrialText(TestingResults.outcome(result), name -> name, true).lines();
     }
 
     private static ObjectNode json(String job, TrialResult result) {

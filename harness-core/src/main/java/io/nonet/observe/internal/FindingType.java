@@ -58,6 +58,11 @@ public enum FindingType {
                     + " what was missing.",
             "Read the output of its tasks in the folder of the run. If Nomad gave up on the instance, allow more"
                     + " attempts in the blocks `restart` and `reschedule`."),
+    RESTART_LOOP(
+            Gravity.LASTING,
+            Accept.YES,
+            "A task restarted several times, and did so again after the job had looked healthy.",
+            "Remove the cause that the result names."),
     CANNOT_RESTART(
             Gravity.LASTING,
             Accept.YES,
@@ -204,6 +209,11 @@ public enum FindingType {
             "Keep the data in a host `volume` or on shared storage. An `ephemeral_disk` with `migrate = true` is"
                     + " enough for drains and updates, but not for a lost client. If the job does not need the"
                     + " files, say so with `--cache /PATH`."),
+    UNUSED_VOLUME(
+            Gravity.LOSS,
+            Accept.YES,
+            "All volumes of a task stayed empty, while the task created directories or files in its container, which each restart discards. An idle program shows no more of where it will store its data.",
+            "Look up where the program stores its data, and make that path and the mount agree. If the volume need not be used, say so with `--cache /PATH`."),
     DATA_NOT_USED(
             Gravity.LOSS,
             Accept.YES,
@@ -287,6 +297,16 @@ public enum FindingType {
                     + " time, and leaves them listed as healthy.",
             "Let the program reload a file, with `change_mode = \"signal\"`. A `splay` that is much longer than a restart makes it rare"
                     + " that all instances are down together, but requests to each still fail."),
+    UNSTABLE_TEMPLATE(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A template has another text each time it is rendered, and so restarts its task although no value has changed.",
+            "Remove `timestamp`, or whatever else changes each time, from the templates of the task. A `splay` does not help."),
+    ADDRESS_IN_ENV(
+            Gravity.CAUSE,
+            Accept.NO,
+            "A template puts the address of a service into the environment, so all instances restart whenever that service moves or fails a check.",
+            "Let the program look the service up at run time, by DNS or in a file that it reloads. Another `change_mode` alone would leave it with a stale address."),
     STALE_TEMPLATE(
             Gravity.CAUSE,
             Accept.NO,
@@ -415,6 +435,16 @@ public enum FindingType {
             Accept.NO,
             "The group has one instance, and that was down while Nomad restarted or replaced it. Nonet has not seen that a second one would be safe.",
             "Say with `--max-outage` how long it may be down. Run two instances only if they keep no data of their own, and may work at the same time."),
+    KILLED_IN_SHUTDOWN(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad killed a task before it had shut down, and its replacement did not get healthy.",
+            "Raise `kill_timeout` above the time that a shutdown takes, and check that the program gets the signal."),
+    STOPPED_ON_RECONNECT(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Nomad marked the allocations of disconnected clients as lost, and stopped them all when the clients were back.",
+            "Set `max_client_disconnect` in the group, or `lost_after` in its block `disconnect` from Nomad 1.8 on."),
     PORT_TAKEN(
             Gravity.CAUSE,
             Accept.NO,
@@ -542,6 +572,11 @@ public enum FindingType {
                     + " until then. Nonet then advises no second instance and no canary.",
             "Test with `--records` what a crash loses. If the job does not need the files, say so with"
                     + " `--cache /PATH`."),
+    EMPTY_VOLUME(
+            Gravity.NOTE,
+            Accept.NO,
+            "All volumes of a task stayed empty, and nothing shows where it would store its data. With `--recovery` the result is inconclusive.",
+            "Make it write with `--records` or `--check`. If the volume need not be used, say so with `--cache /PATH`."),
     UNMOUNTED_VOLUME(
             Gravity.NOTE,
             Accept.NO,
@@ -617,6 +652,11 @@ public enum FindingType {
             Accept.NO,
             "All records that a database or a broker had acknowledged were still there.",
             "Nothing."),
+    SINGLE_DOWNTIME(
+            Gravity.DETAIL,
+            Accept.NO,
+            "Requests or checks failed only because a single instance was down.",
+            "If recovery is all that the job needs, say so with [`--recovery`](data.md#recovery-as-the-goal)."),
     RUNS(Gravity.DETAIL, Accept.NO, "The text counts the runs or the launches of a batch job.", "Nothing."),
     KEPT_CONNECTIONS(
             Gravity.DETAIL,
@@ -731,6 +771,24 @@ public enum FindingType {
     /** What to do, in the same form. */
     public String remedy() {
         return remedy;
+    }
+
+    /** The remedy as plain text, if it fits each job with this finding. Others list choices, of which some would harm some jobs. */
+    public Optional<String> specificRemedy() {
+        boolean fits =
+                switch (this) {
+                    case UNUSED_VOLUME,
+                            RECORDS_SPLIT,
+                            CANNOT_RESTART,
+                            CHANGED_PORT,
+                            REMOVED_SERVICE,
+                            LEFT_OVER,
+                            WORK_REPEATED,
+                            TEMPLATE_GAVE_UP -> true;
+                    case TEMPLATE_RESTART, ONLY_INSTANCE, TASK_ENDED, NOT_RESTARTED, DATA_STAYS -> false;
+                    default -> gravity == Gravity.CAUSE;
+                };
+        return fits ? Optional.of(plain(remedy)) : Optional.empty();
     }
 
     /** Such Markdown without its marks. */

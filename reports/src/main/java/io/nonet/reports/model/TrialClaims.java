@@ -41,14 +41,14 @@ public final class TrialClaims {
         return Optional.empty();
     }
 
-    /** Such as {@code Keeps its data: not shown.} */
+    /** Such as {@code Durability: not verified.} */
     public static String sentence(Claim claim) {
         String subject =
                 switch (claim.id()) {
-                    case Claim.ANSWERS -> "Answers";
-                    case Claim.KEEPS_DATA -> "Keeps its data";
-                    default -> "Does its work";
+                    case Claim.ANSWERS -> "Availability";
+                    case Claim.KEEPS_DATA -> "Durability";
+                    default -> "Work";
                 };
-        return subject + ": " + claim.state().replace('-', ' ') + ".";
+        return subject + ": " + claim.state().replace('-', ' ').replace(Claim.SHOWN, "verified") + ".";
     }
 }

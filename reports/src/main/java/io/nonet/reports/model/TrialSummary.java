@@ -22,6 +22,13 @@ public final class TrialSummary {
     public static String of(List<JobTried> tried) {
         List<JobTried> failed =
                 tried.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
+        return ofDisturbances(tried) + singles(failed.isEmpty() ? tried : failed);
+    }
+
+    /** The same without how single instances fared. */
+    public static String ofDisturbances(List<JobTried> tried) {
+        List<JobTried> failed =
+                tried.stream().filter(one -> one.verdict() == Verdict.FAILED).toList();
         Collection<List<JobTried>> rounds = tried.stream()
                 .collect(Collectors.groupingBy(JobTried::disturbance))
                 .values();
@@ -30,18 +37,17 @@ public final class TrialSummary {
             List<String> lost =
                     failed.stream().map(JobTried::disturbance).distinct().toList();
             return jobs(failed) + " failed "
-                    + (rounds.size() == 1 ? all : lost.size() + " of " + all + " (" + some(lost) + ")")
-                    + singles(failed);
+                    + (rounds.size() == 1 ? all : lost.size() + " of " + all + " (" + some(lost) + ")");
         }
         long passed = rounds.stream().filter(TrialSummary::isSurvived).count();
         if (passed == 0) {
-            return "nothing shows whether " + jobs(tried) + " can survive " + all + singles(tried);
+            return "nothing shows whether " + jobs(tried) + " can survive " + all;
         }
         if (passed == 2 && rounds.size() == 2) {
-            return jobs(tried) + " passed both disturbances" + singles(tried);
+            return jobs(tried) + " passed both disturbances";
         }
         return jobs(tried) + " passed " + (rounds.size() == 1 ? "" : passed == rounds.size() ? "all " : passed + " of ")
-                + all + singles(tried);
+                + all;
     }
 
     /** Whether a job survived a disturbance, and all others at least came back without losing work that nobody checked. */

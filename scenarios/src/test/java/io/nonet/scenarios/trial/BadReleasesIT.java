@@ -111,7 +111,7 @@ class BadReleasesIT {
                 port + "\nprovider = \"nomad\"\ntags = [\"traefik.http.routers.web.rule=Host(`web.example`)\"]");
 
         TrialResult result = Trial.of(routed)
-                .through(Balancer.TRAEFIK)
+                .through(Balancer.TRAEFIK_FAST)
                 .against(UNHEALTHY_RELEASE)
                 .run(cluster);
 
@@ -125,7 +125,7 @@ class BadReleasesIT {
                 .findFirst()
                 .orElseThrow();
         TrialResult hidden = again(cluster, changed(routed, port, port + "\n" + tags))
-                .through(Balancer.TRAEFIK)
+                .through(Balancer.TRAEFIK_FAST)
                 .against(UNHEALTHY_RELEASE)
                 .run(cluster);
 

@@ -57,8 +57,8 @@ class OutagesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "TRAEFIK, raw_exec, https://shop.example/health",
-        "TRAEFIK, bridge, https://shop.example/health",
+        "TRAEFIK_FAST, raw_exec, https://shop.example/health",
+        "TRAEFIK_FAST, bridge, https://shop.example/health",
         "FABIO, raw_exec, http://shop.example/shop/health"
     })
     void requestsGoThroughTheBalancerByTheTags(Balancer balancer, String kind, String url, Cluster cluster) {
@@ -82,7 +82,7 @@ class OutagesIT {
                                 Stacks.of(cluster, "admin", "raw_exec", true).stream()
                                         .map(file -> file.withVariable("middleware", "closed")))
                         .toList())
-                .through(Balancer.TRAEFIK)
+                .through(Balancer.TRAEFIK_FAST)
                 .against(Disturbance.LOST_DEPENDENCY)
                 .request("shop-web GET /")
                 .run(cluster);

@@ -54,8 +54,10 @@ class TrialScopeIT {
                         .isEqualTo(result.disturbances().subList(0, 1)));
         assertThat(result.disturbances().get(0).details().orElseThrow().notChecked())
                 .as("the trial adds what the file calls for to what the round has not checked")
-                .satisfiesExactly(first -> assertThat(first).contains("--check"), second -> assertThat(second)
-                        .contains("--against hung-task"));
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("--check"),
+                        second -> assertThat(second).contains("--against hung-task"),
+                        third -> assertThat(third).contains("--against disconnected-clients"));
     }
 
     @Test

@@ -4,11 +4,14 @@ import java.util.Locale;
 
 /** A load balancer that finds its routes in the tags of services. */
 public enum Balancer {
+    /** Reads the catalog every 15 s, as Traefik does by default. */
     TRAEFIK,
-    FABIO;
+    FABIO,
+    /** Reads it every 0.5 s, like a Traefik that watches the catalog. */
+    TRAEFIK_FAST;
 
     /** Such as {@code traefik}. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -36,6 +36,8 @@ public enum Disturbance {
     DYING_RELEASE,
     /** The client's agents are cut off from all other nodes until the jobs run elsewhere. */
     ISOLATED_CLIENT,
+    /** All clients lose Nomad's servers until these give them up, and then reconnect. Their tasks still answer. */
+    DISCONNECTED_CLIENTS,
     /** The client's Nomad agent is frozen until the jobs run elsewhere. */
     FROZEN_AGENT,
     /** The client and its tasks are cut off from everything until the jobs run elsewhere. */

@@ -20,7 +20,7 @@ final class NodeNeeds {
             case LOST_CONSUL_LEADER, ISOLATED_CONSUL_LEADER, FULL_DISK -> quorumWithoutOne(topology, Agent.CONSUL);
             case LOST_NOMAD_LEADER, ISOLATED_NOMAD_LEADER -> quorumWithoutOne(topology, Agent.NOMAD);
             case LOST_CONSUL -> consul(topology);
-            case LOST_NOMAD -> clientsThatAreNoServers(topology);
+            case LOST_NOMAD, DISCONNECTED_CLIENTS -> clientsThatAreNoServers(topology);
             default -> Optional.empty();
         };
     }

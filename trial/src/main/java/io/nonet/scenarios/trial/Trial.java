@@ -168,6 +168,12 @@ public final class Trial {
         return this;
     }
 
+    /** Says that recovery is the goal: a single instance may be down, if it comes back by itself and with its data. */
+    public Trial withRecovery() {
+        builder.recovery(true);
+        return this;
+    }
+
     /** Sets a check of your own. A run of it that takes longer than a minute is interrupted, and has failed. */
     public Trial check(JobCheck own) {
         builder.check(own);

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param usesConnect whether it is in the mesh, with a proxy or natively
  * @param hasAddress whether the file gives it one
  * @param isAtHost whether it and its checks have the host's address, and neither one from the file nor that of a container
+ * @param isBehindTraefik whether its tags ask Traefik for a route
  * @param texts all in its block
  */
 public record ServiceBlock(
@@ -44,6 +45,7 @@ public record ServiceBlock(
         boolean hasAddress,
         boolean isAtHost,
         boolean hasIdentity,
+        boolean isBehindTraefik,
         Hidden<List<String>> texts) {
     /** Start of the ids of all services that Nomad registers; the allocation's id follows. */
     public static final String ID_PREFIX = "_nomad-task-";

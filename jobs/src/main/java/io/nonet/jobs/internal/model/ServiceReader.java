@@ -63,6 +63,8 @@ record ServiceReader(String jobId, String jobName, String group) {
                 service.text("Address").isEmpty()
                         && service.findTexts("AddressMode").stream().allMatch(mode -> mode.matches("|auto|host")),
                 service.block("Identity").exists(),
+                service.texts("Tags").stream().anyMatch(tag -> tag.startsWith("traefik."))
+                        && !service.texts("Tags").contains("traefik.enable=false"),
                 Hidden.of(Texts.in(service.json()).toList()));
     }
 

@@ -34,6 +34,8 @@ public final class FirstFile {
               stand-ins: true
               # The jobs are only started. Remove this line to disturb them, too: that takes one or two minutes for each.
               against: none
+              # With this line a single instance may be down, if it comes back by itself and with its data.
+              # recovery: true
 
             jobs:
             """.formatted(SCHEMA);

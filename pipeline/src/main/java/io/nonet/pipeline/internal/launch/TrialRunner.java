@@ -38,7 +38,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Runs a trial on clusters that it launches or resets, and records a run for each. For one use. */
@@ -55,7 +57,8 @@ public final class TrialRunner {
     private final String command;
     private final List<String> jobs;
     private final TrialDisplay progress;
-    private final List<RecordedCluster> clusters = new ArrayList<>();
+    private final List<RecordedCluster> clusters = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isTold = new AtomicBoolean();
     private final Semaphore ended = new Semaphore(0);
 
     /** Prepares a trial that removes the clusters which it launches. */
@@ -100,7 +103,7 @@ public final class TrialRunner {
                 .forEach((one, reason) ->
                         host.say(request.withoutSecrets("  with " + one.label() + ", since " + reason)));
         TrialOutcome outcome =
-                frontend.guard(fitted.job().cluster().usersOwn(), progress::end, () -> runAndClose(tell));
+                frontend.guard(fitted.job().cluster().usersOwn(), () -> tellSoFar(tell), () -> runAndClose(tell));
         List<Path> folders =
                 clusters.stream().map(cluster -> cluster.folder().path()).toList();
         Path own = folders.get(0).resolve("report.html");
@@ -109,8 +112,17 @@ public final class TrialRunner {
                         .map(index -> Files.exists(own) ? own : index));
     }
 
+    private void tellSoFar(Consumer<TrialOutcome> tell) {
+        progress.end();
+        TrialOutcome found =
+                soFar(ErrorKind.INCONCLUSIVE, "The trial was interrupted. This is what it had found until then.");
+        if (!found.result().disturbances().isEmpty() && !isTold.getAndSet(true)) {
+            tell.accept(found);
+        }
+    }
+
     private void prepareImages() {
-        if (request.through().equals(Optional.of(Balancer.TRAEFIK))) {
+        if (request.through().filter(one -> one != Balancer.FABIO).isPresent()) {
             var unused = host.engine().get().prepareTraefik(host::say);
         }
         if (running.isEmpty()) {
@@ -127,7 +139,7 @@ public final class TrialRunner {
         try {
             TrialOutcome outcome = runWithProgress();
             ofAll = new Ending(outcome.result().verdict(), outcome.result().reason());
-            if (!ShutdownHook.isProcessEnding()) {
+            if (!ShutdownHook.isProcessEnding() && !isTold.getAndSet(true)) {
                 tell.accept(outcome);
                 if (kept.isEmpty()) {
                     host.say("\n" + (outcome.result().survived() ? "" : "saving the logs, and ")

@@ -9,6 +9,7 @@ import static io.nonet.pipeline.internal.request.TrialKeys.MAX_OUTAGE;
 import static io.nonet.pipeline.internal.request.TrialKeys.NEED_DISTURBANCE;
 import static io.nonet.pipeline.internal.request.TrialKeys.NO_WRITES;
 import static io.nonet.pipeline.internal.request.TrialKeys.RECORDS;
+import static io.nonet.pipeline.internal.request.TrialKeys.RECOVERY;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST;
 import static io.nonet.pipeline.internal.request.TrialKeys.REQUEST_TIMEOUT;
 import static io.nonet.pipeline.internal.request.TrialKeys.RETRY;
@@ -52,6 +53,7 @@ public record RequestReader(Host host, Frontend frontend) {
         TrialRequest.Builder request = new TrialRequest.Builder(files)
                 .selection(against(settings))
                 .writes(!settings.isOn(NO_WRITES))
+                .recovery(settings.isOn(RECOVERY))
                 .retries(settings.isOn(RETRY))
                 .seed(settings.number(SEED)
                         .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEED_LIMIT)));

@@ -73,6 +73,10 @@ public final class TrialKeys {
             "How long a service or a single instance may be down, such as 60s. Default: 5s after a"
                     + " crash, else not at all.");
 
+    public static final Key RECOVERY = Key.flag(
+            "recovery",
+            "Recovery is the goal: a single instance may be down, if it comes back by itself and with its data.");
+
     public static final Key RETRY = Key.flag(
             "retry",
             "Callers try a failed request once more, as proxies do: it does not count if the next one succeeds.");
@@ -86,7 +90,7 @@ public final class TrialKeys {
     public static final Key THROUGH = Key.text(
                     "through",
                     "BALANCER",
-                    "traefik or fabio: send requests through a real one that reads the services' own tags, with the host name of their rule.")
+                    "traefik, traefik-fast or fabio: send requests through a real one that reads the services' own tags, with the host name of their rule. traefik polls every 15 s, and traefik-fast every 0.5 s.")
             .among(Balancer.class);
 
     public static final Key HOLD = Key.text("hold", "TIME", "Keep each fault this much longer, such as 60s.");
@@ -108,6 +112,7 @@ public final class TrialKeys {
                             SERVICE,
                             CHECK,
                             MAX_OUTAGE,
+                            RECOVERY,
                             RETRY,
                             CACHE,
                             NO_WRITES,

@@ -57,7 +57,7 @@ public final class ServiceAdvice {
     /** Tags with which a balancer leaves the canaries of a probe's service out. */
     static Advice canaryTags(Group group, ServiceProbe probe, Balancer balancer) {
         // Traefik reads the tags of all instances together, so traefik.enable=false would take the whole service off.
-        String tag = balancer == Balancer.TRAEFIK
+        String tag = balancer != Balancer.FABIO
                 ? "traefik." + (probe.lookup().inNomad() ? "nomad" : "consulcatalog") + ".canary=true"
                 : "canary";
         return inService(

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.advice;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.scenarios.trial.Balancer;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.ServiceProbe;
@@ -16,14 +17,38 @@ public final class ShutdownDelay {
     /** For callers to learn that an instance is leaving. */
     private static final Duration USUAL = Duration.ofSeconds(5);
 
+    /** By default Traefik reads the catalog every 15 s, and may hold a change back for 2 s. */
+    private static final Duration TRAEFIKS_LAG = Duration.ofSeconds(17);
+
+    private static final Duration BEHIND_TRAEFIK = Duration.ofSeconds(20);
+
     private ShutdownDelay() {}
 
-    /** For the services of these probes whose instances stop at the moment at which they are removed. */
+    /** For the services of these probes whose instances stop before their callers know that. */
     public static Optional<Advice> whereLacking(Group group, List<ServiceProbe> probes, String why) {
+        boolean isPolled = probes.stream().anyMatch(probe -> probe.through().equals(Optional.of(Balancer.TRAEFIK)));
         List<ServiceBlock> lacking = ServiceProbe.asked(group, probes).stream()
-                .filter(service -> group.shutdownDelay(service).isZero())
+                .filter(service ->
+                        group.shutdownDelay(service).isZero() || (isPolled && !outlastsTraefik(group, service)))
                 .toList();
-        return lacking.isEmpty() ? Optional.empty() : Optional.of(advice(group, lacking, USUAL, why));
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean mayBePolled =
+                isPolled || probes.stream().allMatch(probe -> probe.through().isEmpty());
+        return Optional.of(
+                mayBePolled && lacking.stream().anyMatch(ServiceBlock::isBehindTraefik)
+                        ? advice(
+                                group,
+                                lacking,
+                                BEHIND_TRAEFIK,
+                                why + " By default Traefik reads the catalog only every 15 s.")
+                        : advice(group, lacking, USUAL, why));
+    }
+
+    /** Whether a Traefik with its default settings, if the service has one, stops using an instance before that ends. */
+    public static boolean outlastsTraefik(Group group, ServiceBlock service) {
+        return !service.isBehindTraefik() || group.shutdownDelay(service).compareTo(TRAEFIKS_LAG) >= 0;
     }
 
     /** Removes it from a single instance, wherever the file has one. */

@@ -52,13 +52,17 @@ final class ClientFaults {
     }
 
     static void awaitReplaced(Stage stage, Away away) {
+        awaitGivenUp(stage, away);
+        stage.comeback.awaitElsewhere(away, TrialJob::notReplaced);
+    }
+
+    static void awaitGivenUp(Stage stage, Away away) {
         stage.waits.forCluster(
                 "Nomad gives up " + away.name(),
                 Waits.RECOVERY,
                 Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
                         .noneMatch(node -> away.has(node.name()) && node.isReady())));
         stage.faults.evaluateSkippedJobs();
-        stage.comeback.awaitElsewhere(away, TrialJob::notReplaced);
     }
 
     static void sideBySide(Stage stage) {

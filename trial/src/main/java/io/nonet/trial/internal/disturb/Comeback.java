@@ -1,14 +1,17 @@
 package io.nonet.trial.internal.disturb;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Sighting.StillLacking;
 import io.nonet.trial.internal.round.Sighting.Unmoved;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +56,31 @@ public final class Comeback {
                 lastChange);
         awaitRequests("requests succeed again", unhealthy.isEmpty());
         return unhealthy;
+    }
+
+    /**
+     * Watches each task that has restarted several times for longer than it has run, and notes if it restarts again.
+     *
+     * @param events those of a group since the disturbance began
+     */
+    public void watchForLoops(Function<Group, TaskEvents> events) {
+        for (Group group : jobs.groups()) {
+            for (String task : group.lastingTasks()) {
+                List<Duration> runs = events.apply(group).interruptedRuns(task);
+                if (runs.size() > group.count()) {
+                    Duration time =
+                            Collections.min(List.of(Collections.max(runs).multipliedBy(2), TO_SUCCEED_AGAIN));
+                    Optional<String> calm = waits.until(
+                            "task " + task + " restarts again, if it is in a loop",
+                            time,
+                            Waits.that(() ->
+                                    events.apply(group).interruptedRuns(task).size() > runs.size()));
+                    if (calm.isEmpty()) {
+                        notes.saw(jobs.of(group), new Sighting.Looping(group.name(), task));
+                    }
+                }
+            }
+        }
     }
 
     /**

@@ -27,6 +27,7 @@ public interface Disturber {
             case UNHEALTHY_RELEASE -> new BrokenRelease(Defect.NEVER_PASSES);
             case DYING_RELEASE -> new BrokenRelease(Defect.DIES);
             case ISOLATED_CLIENT -> new IsolatedClient();
+            case DISCONNECTED_CLIENTS -> new DisconnectedClients();
             case FROZEN_AGENT -> new FrozenAgent();
             case CUT_OFF_CLIENT -> new CutOffClient();
             case ISOLATED_MEMBER -> new IsolatedMember();

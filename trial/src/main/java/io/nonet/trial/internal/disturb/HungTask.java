@@ -58,7 +58,8 @@ final class HungTask implements Disturber {
         return Optional.of(new Occasion(
                 group + " has no check_restart, so nothing restarts " + (isAlone ? "its only instance" : "an instance")
                         + " if that hangs",
-                isAlone));
+                isAlone,
+                true));
     }
 
     @Override

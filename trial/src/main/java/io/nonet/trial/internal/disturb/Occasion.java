@@ -11,8 +11,13 @@ import java.util.stream.Stream;
  *
  * @param reason in words that follow "since"
  * @param isDefault whether a trial runs it unasked. It does not if that takes minutes, or shows only what the reason says
+ * @param isForAvailability whether a trial leaves it out if recovery is the goal
  */
-public record Occasion(String reason, boolean isDefault) {
+public record Occasion(String reason, boolean isDefault, boolean isForAvailability) {
+    public Occasion(String reason, boolean isDefault) {
+        this(reason, isDefault, false);
+    }
+
     static Occasion toRun(String reason) {
         return new Occasion(reason, true);
     }

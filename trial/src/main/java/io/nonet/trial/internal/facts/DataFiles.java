@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which files of an instance are data: by what its tasks do with them, then by their content and place, and last by their names. */
@@ -24,6 +25,10 @@ public final class DataFiles {
             Pattern.compile("(?i)(?:.*/)?logs?/.*|.*\\.(?:out|err)|.*(?:access|error|debug|std)[^/]*log[^/]*");
     /** Where data is kept, such a file may be the journal of a database. */
     private static final Pattern LOG = Pattern.compile("(?i).*[./]log(?:\\.[\\w.]+)?");
+
+    /** Web servers and runtimes make these at each start. */
+    private static final Pattern SCRATCH_FOLDER = Pattern.compile(
+            "(?i)/(?:dev|etc|proc|sys)/.*|.*[/_.-](?:tmp|temp|run|locks?|pids?|work|conf|config|sessions?|nginx|catalina)/.*");
 
     /** So many new files in one storage come from requests. A program that is idle makes few. */
     private static final int PILE = 10;
@@ -111,6 +116,12 @@ public final class DataFiles {
     /** Whether a file that a program writes when it stops may be what it had in its memory. */
     public static boolean mayBeState(File file) {
         return weigh(file, null) != Weight.NOTHING && !isLog(file) && !matches(CACHE, file);
+    }
+
+    /** Whether a program may have made an empty folder for its data. */
+    static boolean mayBeForData(String folder) {
+        return Stream.of(DISPOSABLE, OUTPUT, SCRATCH_FOLDER)
+                .noneMatch(name -> name.matcher(folder + "/").matches());
     }
 
     Weight weight(String key) {

@@ -27,6 +27,8 @@ public final class GroupData {
     /** The paths at which its images declare volumes that the job does not mount. */
     public final List<String> unnamedVolumes;
 
+    public final List<EmptyVolumes> emptyVolumes;
+
     private final RoundRecord round;
     private final Group group;
 
@@ -57,12 +59,17 @@ public final class GroupData {
                 .filter(matters)
                 .distinct()
                 .toList();
+        this.emptyVolumes = isAllCache() ? List.of() : EmptyVolumes.of(seen, round.limits());
         this.files = DataLoss.of(
                 disks,
                 file -> isCache(file)
                         || writes().anyMatch(one -> one.task().equals(file.task())
                                 && one.areAllThere().orElse(false)),
                 round.trafficOf(group).stream().anyMatch(some -> some.probe().asksForChanges()));
+    }
+
+    private boolean isAllCache() {
+        return !group.services().isEmpty() && group.services().stream().allMatch(service -> isCache(service.name()));
     }
 
     private boolean isCache(String service) {
@@ -100,12 +107,11 @@ public final class GroupData {
 
     /** Whether anything says that it has state, which is no cache. */
     public boolean mayHaveState() {
-        boolean isAllCache =
-                !group.services().isEmpty() && group.services().stream().allMatch(service -> isCache(service.name()));
-        return !isAllCache
+        return !isAllCache()
                 && (files.outcomes().stream().anyMatch(outcome -> outcome.fate() != Fate.NO_DATA)
                         || !unnamedVolumes.isEmpty()
                         || !atStop.isEmpty()
+                        || !emptyVolumes.isEmpty()
                         || round.trafficOf(group).stream()
                                 .filter(some -> !isCache(some.probe().service()))
                                 .anyMatch(Traffic::showsState));

@@ -132,6 +132,23 @@ public record TaskEvents(Group group, List<TaskEvent> all) {
                 || firstNotRestarted().stream().anyMatch(one -> one.is(EventType.UNRECOVERABLE));
     }
 
+    /** How long a task ran each time that it started, and then ended by itself or was restarted by its template or its check. */
+    public List<Duration> interruptedRuns(String task) {
+        Map<String, Instant> started = new HashMap<>();
+        List<Duration> runs = new ArrayList<>();
+        for (TaskEvent one : all.stream().filter(any -> any.task().equals(task)).toList()) {
+            if (one.is(EventType.STARTED)) {
+                started.put(one.allocation().id(), one.time());
+            } else if (isFailure(one) || one.is(EventType.RESTART_SIGNALED)) {
+                Instant start = started.remove(one.allocation().id());
+                if (start != null) {
+                    runs.add(Duration.between(start, one.time()));
+                }
+            }
+        }
+        return runs;
+    }
+
     public Optional<TaskEvent> firstNotRestarted() {
         return of(EventType.NOT_RESTARTING).filter(one -> !isDone(one)).findFirst();
     }

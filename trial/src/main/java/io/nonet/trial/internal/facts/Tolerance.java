@@ -118,10 +118,11 @@ public final class Tolerance {
                         && requests.silence().compareTo(LONGEST_ELECTION) <= 0);
     }
 
-    /** A single instance that a bad release has replaced excuses only its own outage, and that of the groups that need it. */
+    /** A single instance that may be down excuses only its own outage, and that of the groups that need it. */
     static Limits limitsOf(RoundRecord round, List<Group> groups) {
-        boolean sharesOne =
-                round.lostSingles().stream().anyMatch(lost -> groups.contains(lost) || round.needs(groups, lost));
+        boolean sharesOne = round.excusedSingles().stream()
+                .anyMatch(lost -> groups.contains(lost)
+                        || (round.needs(groups, lost) && (!round.limits().recovery() || round.wasDown(lost))));
         return sharesOne ? round.acceptedLimits() : round.limits();
     }
 

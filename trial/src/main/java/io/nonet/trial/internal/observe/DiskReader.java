@@ -95,6 +95,8 @@ final class DiskReader {
         Map<String, String> hostNames = new TreeMap<>();
         Set<String> shells = new HashSet<>();
         Set<String> unnamed = new HashSet<>();
+        List<Disk.Folder> unused = new ArrayList<>();
+        List<Disk.Folder> created = new ArrayList<>();
         lines.map(line -> line.split("\t", -1)).forEach(fields -> {
             switch (fields[0]) {
                 case "storage" -> storages.add(storage(allocation, fields[1]));
@@ -102,11 +104,13 @@ final class DiskReader {
                 case "host" -> hostNames.put(fields[1], fields[2]);
                 case "shell" -> shells.add(fields[1]);
                 case "unnamed" -> unnamed.add(fields[1]);
+                case "unused" -> unused.add(new Disk.Folder(fields[1], fields[2]));
+                case "created" -> created.add(new Disk.Folder(fields[1], fields[2]));
                 default -> files.put(fields[5], file(allocation, fields, mainTask));
             }
         });
         files.keySet().removeAll(rendered);
-        return new Disk(allocation, storages, files, cuts, hostNames, shells, unnamed);
+        return new Disk(allocation, storages, files, cuts, hostNames, shells, unnamed, unused, created);
     }
 
     private static File file(Allocation allocation, String[] fields, String mainTask) {

@@ -21,6 +21,8 @@ import java.util.TreeSet;
  * @param hostNames those of its containers, by their tasks
  * @param shells the tasks whose root process is a shell that has children
  * @param unnamedVolumes the paths at which its images declare a volume, and nothing else is mounted
+ * @param unused the volumes and the moving disk of each task that has written to none of them
+ * @param created the empty folders that tasks have made in their containers
  */
 public record Disk(
         Allocation allocation,
@@ -29,15 +31,22 @@ public record Disk(
         List<Cut> cuts,
         Map<String, String> hostNames,
         Set<String> shells,
-        Set<String> unnamedVolumes) {
+        Set<String> unnamedVolumes,
+        List<Folder> unused,
+        List<Folder> created) {
     public Disk {
         storages = Collections.unmodifiableSet(new TreeSet<>(storages));
         files = Collections.unmodifiableMap(new TreeMap<>(files));
+        unused = List.copyOf(unused);
+        created = List.copyOf(created);
         cuts = List.copyOf(cuts);
         hostNames = Collections.unmodifiableMap(new TreeMap<>(hostNames));
         shells = Collections.unmodifiableSet(new TreeSet<>(shells));
         unnamedVolumes = Collections.unmodifiableSet(new TreeSet<>(unnamedVolumes));
     }
+
+    /** A folder, as its task sees it. */
+    public record Folder(String task, String path) {}
 
     /** Where a file lies. */
     public enum Place {
@@ -154,7 +163,7 @@ public record Disk(
     }
 
     public Disk with(Map<String, File> others) {
-        return new Disk(allocation, storages, others, cuts, hostNames, shells, unnamedVolumes);
+        return new Disk(allocation, storages, others, cuts, hostNames, shells, unnamedVolumes, unused, created);
     }
 
     /** Whether it may have such a file where nobody looked. */

@@ -268,6 +268,13 @@ public record Group(
         return block.disconnect().on(nomad).stopAfter();
     }
 
+    /** Whether its file says what becomes of an instance whose client has lost its servers. */
+    public boolean plansForDisconnects() {
+        return !stopsAfterDisconnect().isZero()
+                || !block.disconnect().on(nomad).lostAfter().isZero()
+                || waitsForItsClient();
+    }
+
     /** Whether Nomad waits for a client that it cannot reach, instead of replacing the group's instances there. */
     public boolean waitsForItsClient() {
         return !block.disconnect().on(nomad).replaces();

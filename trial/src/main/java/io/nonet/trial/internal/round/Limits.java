@@ -14,11 +14,17 @@ import java.util.TreeSet;
  * @param maxOutage how long a service or a single instance may be down; empty if the user did not say
  * @param caches the services, and the paths in tasks, whose data may be lost
  * @param retries whether callers try a request that has failed once more
+ * @param recovery whether a single instance may be down for as long as Nomad takes to bring it back
  */
 public record Limits(
-        Duration requestTimeout, Duration hold, Optional<Duration> maxOutage, Set<String> caches, boolean retries) {
+        Duration requestTimeout,
+        Duration hold,
+        Optional<Duration> maxOutage,
+        Set<String> caches,
+        boolean retries,
+        boolean recovery) {
     public static final Limits DEFAULT =
-            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false);
+            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), false, false);
 
     private static final Duration FOR_A_BUSY_MACHINE = Duration.ofSeconds(2);
 
@@ -27,11 +33,16 @@ public record Limits(
     }
 
     public Limits withRequestTimeout(Duration timeout) {
-        return new Limits(timeout, hold, maxOutage, caches, retries);
+        return new Limits(timeout, hold, maxOutage, caches, retries, recovery);
+    }
+
+    public Limits withRecovery() {
+        return new Limits(requestTimeout, hold, maxOutage, caches, retries, true);
     }
 
     Limits withAnyOutage() {
-        return new Limits(requestTimeout, hold, maxOutage.or(() -> Optional.of(Duration.ofDays(1))), caches, retries);
+        return new Limits(
+                requestTimeout, hold, maxOutage.or(() -> Optional.of(Duration.ofDays(1))), caches, retries, recovery);
     }
 
     /** Whether one of the caches is a path, and not a service. */

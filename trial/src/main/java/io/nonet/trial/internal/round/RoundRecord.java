@@ -86,9 +86,29 @@ public record RoundRecord(
                 disturbance, impact, limits, evidence, troubles, check, traffic, servicesDown, changed, timeZero);
     }
 
+    /** The same if recovery had been the goal. */
+    public RoundRecord withRecovery() {
+        return new RoundRecord(
+                disturbance,
+                impact,
+                limits.withRecovery(),
+                evidence,
+                troubles,
+                check,
+                traffic,
+                servicesDown,
+                jobs,
+                timeZero);
+    }
+
     /** Those of all jobs. */
     public List<GroupRecord> groups() {
         return jobs.stream().flatMap(job -> job.groups().stream()).toList();
+    }
+
+    public boolean wasDown(Group group) {
+        return groups().stream()
+                .anyMatch(seen -> seen.group().equals(group) && downtime(seen).isPresent());
     }
 
     public boolean answersAgain() {
@@ -120,20 +140,21 @@ public record RoundRecord(
                                         && !members().isAddress(service)));
     }
 
-    /** The user's limits. A single instance that a bad release has replaced may be down for any time, unless they name one. */
+    /** The user's limits. The {@link #excusedSingles} may be down for any time, unless they name one. */
     public Limits acceptedLimits() {
-        return lostSingles().isEmpty() ? limits : limits.withAnyOutage();
+        return excusedSingles().isEmpty() ? limits : limits.withAnyOutage();
     }
 
-    /** The groups whose only instance Nomad has stopped for a bad release. */
-    public List<Group> lostSingles() {
+    /** The groups whose only instance Nomad has stopped for a bad release, or need only recover. */
+    public List<Group> excusedSingles() {
         return jobs.stream()
                 .flatMap(job -> job.groups().stream()
                         .map(GroupRecord::group)
                         .filter(group -> isSingle(group)
-                                && job.badReleaseOf(group)
-                                        .filter(release -> release.lost() > 0)
-                                        .isPresent()))
+                                && (limits.recovery()
+                                        || job.badReleaseOf(group)
+                                                .filter(release -> release.lost() > 0)
+                                                .isPresent())))
                 .toList();
     }
 

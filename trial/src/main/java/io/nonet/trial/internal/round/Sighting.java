@@ -66,6 +66,9 @@ public sealed interface Sighting {
         }
     }
 
+    /** A task has restarted once more after its job had looked healthy. */
+    record Looping(String group, String task) implements Sighting {}
+
     /** Nonet has shortened timers of the clients. */
     record Shortened(String words) implements Sighting {}
 

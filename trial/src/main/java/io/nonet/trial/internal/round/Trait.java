@@ -22,6 +22,8 @@ public enum Trait {
     HITS_CLIENT,
     /** Nomad would run the client's instances elsewhere. */
     TAKES_CLIENT_AWAY,
+    /** All clients lose Nomad's servers for a while. */
+    DISCONNECTS_CLIENTS,
     /** Members of a replicated store cannot reach each other, and go on running. */
     CUTS_PEERS,
     /** The instances in one datacenter are gone. */

@@ -27,7 +27,7 @@ final class Hang implements Rule<SightingFacts> {
             Duration time = seen.computed().get();
             String text = "Computed, not waited for: once its grace is over, the check_restart of " + group
                     + " restarts a task that hangs after " + Phrases.time(time);
-            if (facts.round().isSingle(group) && facts.job().limits.isTooLong(time)) {
+            if (facts.round().isSingle(group) && facts.round().acceptedLimits().isTooLong(time)) {
                 report.add(Findings.at(group.origin(), Outage.of(text, time, facts.job().limits)));
             } else {
                 report.add(RESTARTS, group.origin(), text + ".");

@@ -2,6 +2,7 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.RETRY;
 
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Kind;
 
@@ -10,7 +11,8 @@ final class Retry implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {
         boolean retries = service.tolerance.limits.retries();
-        boolean matters = service.hasFailedTooOften || (retries && service.impact.kind() != Kind.OUTAGE);
+        boolean matters = (service.hasFailedTooOften && !hasCrashed(service))
+                || (retries && service.impact.kind() != Kind.OUTAGE);
         int failed = service.failed.size();
         if (matters && failed > 0 && service.failed.stream().allMatch(service.requests::retryHides)) {
             String text = service.probe + ": one retry would have hidden "
@@ -19,5 +21,12 @@ final class Retry implements Rule<ServiceFacts> {
                     + (retries ? "" : " If your callers try again, as proxies do, say so with --retry.");
             report.add(RETRY, text);
         }
+    }
+
+    /** A retry would only hide that. */
+    private static boolean hasCrashed(ServiceFacts service) {
+        return service.groups.stream()
+                .map(service.round::events)
+                .anyMatch(events -> events.firstFailure().isPresent() || events.have(EventType.RESTART_SIGNALED));
     }
 }

@@ -35,6 +35,7 @@ public final class Rules {
             new NeedsConsul(),
             new NoToken(),
             new Hang(),
+            new RestartLoop(),
             new MissingArtifact(),
             new NomadGivesUp(),
             new RestartPolicy(),
@@ -66,6 +67,7 @@ public final class Rules {
             new NotHit(),
             new LostWrites(),
             new LostFiles(),
+            new UnusedVolume(),
             new WritesAtStop(),
             new UnmountedVolume(),
             new IgnoredStopSignal(),
@@ -99,6 +101,8 @@ public final class Rules {
 
     private static final Rule<GroupFacts> CAUSES = all(
             each(group -> List.of(group.tasks), TASK_CAUSES),
+            new KilledInShutdown(),
+            new StoppedOnReconnect(),
             new NotPreparedAgain(),
             new UncheckedLookup(),
             new GroupsOnOneClient(),
@@ -140,7 +144,7 @@ public final class Rules {
             FAILURES,
             eachGroup(all(
                     ifFailed(CAUSES),
-                    unlessFailed(all(new YoungAllocation(), new SpareClient())),
+                    unlessFailed(all(new UnprovenRecovery(), new YoungAllocation(), new SpareClient())),
                     when((group, report) -> !group.job.isBatch(), ADVICE),
                     each(Downtime::of, all(new DowntimeParts(), new LongTimers())))),
             when((job, report) -> !report.isExplained(), eachGroup(all(new OnlyInstance(), new LastEvent()))),
@@ -149,6 +153,7 @@ public final class Rules {
             new MadeUpValue(),
             ifFailed(new ImagePull()),
             ifFailed(new ClusterTrouble()),
+            ifFailed(new SingleDowntime()),
             ifPassing(new MissingService()),
             ifPassing(all(new WorkNotChecked(), new NotChecked())));
 

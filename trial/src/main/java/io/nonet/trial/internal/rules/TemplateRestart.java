@@ -37,16 +37,26 @@ final class TemplateRestart implements Rule<TaskFacts> {
         found.accept("A template restarted task %s in %s of %s, since its text had changed. Nomad does that in all"
                         .formatted(task.name(), Phrases.count(instances, "instance"), group)
                 + " instances at once, but for the template's splay, and leaves them listed as healthy.");
-        if (task.templates().stream().anyMatch(TemplateBlock::isEnvironment)) {
-            found.accept("A template with env = true can only restart task " + task.name()
-                    + ". To change its values by a rolling update instead, give it change_mode = \"noop\".");
-        }
         for (TemplateBlock template : task.templates().stream()
                 .filter(one -> one.changeMode().equals("restart"))
                 .toList()) {
-            if (template.differsEachTime()) {
-                found.accept("The template " + template.destination()
-                        + " has another text each time, and an agent that restarts renders it again.");
+            String subject = "The template " + template.destination();
+            if (template.differsEachTime() && template.readsVault()) {
+                found.accept(subject + " has another text each time, and an agent that restarts renders it again.");
+            } else if (template.differsEachTime()) {
+                report.add(
+                        FindingType.UNSTABLE_TEMPLATE,
+                        template.origin(),
+                        subject
+                                + " has another text each time, as with timestamp, so each rendering restarts the task.");
+            } else if (template.isEnvironment()
+                    && !template.callsOf(Source.CONSUL_SERVICE, Source.NOMAD_SERVICE)
+                            .isEmpty()) {
+                report.add(
+                        FindingType.ADDRESS_IN_ENV,
+                        template.origin(),
+                        subject
+                                + " puts the address of a service into the environment, so the task restarts whenever that service is down or moves.");
             }
             if (mayStayOld(template)) {
                 report.advise(TemplateAdvice.noop(group, task, template));

@@ -5,6 +5,7 @@ import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.disturb.Occasion;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,7 +22,7 @@ public final class FileChoice {
             Disturber disturber = Disturber.of(one);
             groups.stream()
                     .flatMap(group -> disturber.occasion(group, groups).stream())
-                    .max(Comparator.comparing(Occasion::isDefault))
+                    .max(Comparator.comparing(Occasion::isDefault).thenComparing(found -> !found.isForAvailability()))
                     .filter(any ->
                             TrialPlan.whyPointless(disturber, topology, groups).isEmpty())
                     .map(found -> one.lackIn(topology).isPresent() ? new Occasion(found.reason(), false) : found)
@@ -30,10 +31,10 @@ public final class FileChoice {
     }
 
     /** Those that a trial runs unasked, each with its reason. */
-    Map<Disturbance, String> defaults() {
+    Map<Disturbance, String> defaults(Limits limits) {
         Map<Disturbance, String> reasons = new EnumMap<>(Disturbance.class);
         occasions.forEach((one, occasion) -> {
-            if (occasion.isDefault()) {
+            if (occasion.isDefault() && !(limits.recovery() && occasion.isForAvailability())) {
                 reasons.put(one, occasion.reason());
             }
         });
@@ -51,7 +52,7 @@ public final class FileChoice {
 
     /** What a trial would run by default and what it would leave out, in notes of a dry run. */
     public List<String> notes() {
-        Map<Disturbance, String> added = defaults();
+        Map<Disturbance, String> added = defaults(Limits.DEFAULT);
         return Stream.concat(
                         added.entrySet().stream()
                                 .map(one -> "by default it also gets "

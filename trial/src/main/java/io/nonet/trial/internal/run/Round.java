@@ -128,6 +128,9 @@ final class Round {
                 JobWatch watch = new JobWatch(cluster, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(stage, watch, disks);
+            if (unhealthy.isEmpty() && !jobs.areBatchJobs() && !impact.has(Trait.BREAKS_RELEASE)) {
+                stage.comeback.watchForLoops(group -> TaskEvents.since(group, before, watch.allocations(group)));
+            }
             jobs.all.forEach(job -> launches.of(job).ifPresent(seen -> stage.notes.saw(job, seen)));
             Optional<CheckRecord> runs = endCheck();
             List<RoundRecord.Traffic> traffic = setup.clients().record(stage.begin, stage.notes.failing());

@@ -5,6 +5,7 @@ import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -52,11 +53,11 @@ public record Selection(
     }
 
     /** With those that these jobs call for, unless the user has chosen. */
-    public Selection forJobs(List<JobModel> jobs, Topology topology) {
+    public Selection forJobs(List<JobModel> jobs, Topology topology, Limits limits) {
         if (!followsFiles) {
             return this;
         }
-        Map<Disturbance, String> reasons = new FileChoice(Group.allOf(jobs, topology), topology).defaults();
+        Map<Disturbance, String> reasons = new FileChoice(Group.allOf(jobs, topology), topology).defaults(limits);
         return with(reasons.keySet().stream(), reasons);
     }
 

@@ -90,7 +90,8 @@ public record TrialRequest(
                         parsed.running(onlyStarts()).stream()
                                 .map(AdaptedJob::model)
                                 .toList(),
-                        topology));
+                        topology,
+                        limits));
     }
 
     /** One that only starts its jobs. */
@@ -191,6 +192,7 @@ public record TrialRequest(
         private boolean hasControl = true;
         private boolean looksAtFiles = true;
         private boolean retries;
+        private boolean recovery;
         private boolean writes = true;
 
         public Builder(List<JobFile> files) {
@@ -267,6 +269,11 @@ public record TrialRequest(
             return this;
         }
 
+        public Builder recovery(boolean value) {
+            recovery = value;
+            return this;
+        }
+
         public Builder retries(boolean value) {
             retries = value;
             return this;
@@ -302,7 +309,12 @@ public record TrialRequest(
                     check,
                     through,
                     new Limits(
-                            requestTimeout.orElse(Limits.DEFAULT.requestTimeout()), hold, maxOutage, caches, retries),
+                            requestTimeout.orElse(Limits.DEFAULT.requestTimeout()),
+                            hold,
+                            maxOutage,
+                            caches,
+                            retries,
+                            recovery),
                     requestTimeout.isPresent(),
                     Hidden.of(secrets),
                     seed,

@@ -69,7 +69,7 @@ public final class Edge implements AutoCloseable {
                         "both.pem",
                         access.operator().certificatePem() + access.operator().privateKeyPem()),
                 file("haproxy.cfg", haproxy())));
-        boolean isTraefik = balancer == Balancer.TRAEFIK;
+        boolean isTraefik = balancer != Balancer.FABIO;
         files.addAll(
                 isTraefik
                         ? List.of(
@@ -101,7 +101,7 @@ public final class Edge implements AutoCloseable {
         if (probes.stream().noneMatch(probe -> hasRoute(balancer, probe))) {
             throw new JobFileException(
                     "--through " + balancer.label() + ": no service with a port has a tag for HTTP, such as "
-                            + (balancer == Balancer.TRAEFIK
+                            + (balancer != Balancer.FABIO
                                     ? "traefik.http.routers.web.rule=Host(`web.example`)"
                                     : "urlprefix-web.example/, and is in Consul"));
         }
@@ -127,7 +127,7 @@ public final class Edge implements AutoCloseable {
                         probe.service(),
                         tags,
                         probe.isChosen() ? probe.call().path() : "")
-                .filter(any -> balancer == Balancer.TRAEFIK || !probe.lookup().inNomad());
+                .filter(any -> balancer != Balancer.FABIO || !probe.lookup().inNomad());
     }
 
     /** The probe as a browser would send it; empty if its service has no route that stays. */
@@ -213,18 +213,20 @@ public final class Edge implements AutoCloseable {
         entryPoints.forEach(name -> config.withObjectProperty("entryPoints")
                 .putObject(name)
                 .put("address", ":" + (FIRST_PORT + entryPoints.indexOf(name))));
-        ObjectNode providers = config.putObject("providers").put("providersThrottleDuration", "100ms");
+        ObjectNode providers = config.putObject("providers");
+        if (balancer == Balancer.TRAEFIK_FAST) {
+            providers.put("providersThrottleDuration", "100ms");
+        }
         providers.putObject("file").put("filename", FOLDER + "others.yaml");
         if (cluster.topology().hasConsul()) {
             ObjectNode consul = providers
                     .putObject("consulCatalog")
-                    .put("refreshInterval", "500ms")
                     .put("serviceName", Mesh.CALLER)
                     .put("connectAware", cluster.topology().connect());
             endpoint(consul, Agent.CONSUL).put("scheme", "https").put("address", address(Agent.CONSUL));
         }
         if (!namespaces.isEmpty()) {
-            ObjectNode nomad = providers.putObject("nomad").put("refreshInterval", "500ms");
+            ObjectNode nomad = providers.putObject("nomad");
             if (!namespaces.equals(Set.of(Namespaces.DEFAULT))) {
                 namespaces.forEach(nomad.putArray("namespaces")::add);
             }
@@ -234,6 +236,9 @@ public final class Edge implements AutoCloseable {
     }
 
     private ObjectNode endpoint(ObjectNode provider, Agent agent) {
+        if (balancer == Balancer.TRAEFIK_FAST) {
+            provider.put("refreshInterval", "500ms");
+        }
         ObjectNode endpoint = provider.putObject("endpoint");
         cluster.operatorToken(agent).ifPresent(token -> endpoint.put("token", token));
         endpoint.putObject("tls")

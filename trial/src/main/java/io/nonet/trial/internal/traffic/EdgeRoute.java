@@ -45,7 +45,7 @@ record EdgeRoute(String host, String prefix, boolean strips, boolean tls, String
 
     /** The best first. */
     private static Stream<EdgeRoute> all(Balancer balancer, String service, List<String> tags) {
-        return balancer == Balancer.TRAEFIK
+        return balancer != Balancer.FABIO
                 ? ofTraefik(service, settings(tags))
                 : tags.stream()
                         .map(tag -> OF_FABIO.matcher(tag.strip()))

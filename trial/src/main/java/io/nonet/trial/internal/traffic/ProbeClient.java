@@ -236,7 +236,7 @@ final class ProbeClient implements ServiceTraffic.Client, KeptClients.Connector 
     /** Whether an error is one that a balancer answers itself, for lack of a route or of an instance that answers. */
     private static boolean isOwnError(Balancer balancer, int status, String body) {
         return switch (balancer) {
-            case TRAEFIK ->
+            case TRAEFIK, TRAEFIK_FAST ->
                 Set.of(
                                 "404 404 page not found\n",
                                 "502 Bad Gateway",

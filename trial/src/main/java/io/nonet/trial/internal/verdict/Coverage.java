@@ -1,6 +1,8 @@
 package io.nonet.trial.internal.verdict;
 
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.scenarios.trial.Balancer;
+import io.nonet.trial.internal.advice.ShutdownDelay;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.facts.JobFacts;
 import io.nonet.trial.internal.round.Group;
@@ -70,9 +72,18 @@ record Coverage(List<String> asked, List<String> notChecked) {
                 .flatMap(probe -> probe.through().stream())
                 .distinct()
                 .forEach(balancer -> notChecked.add("the settings of your own " + balancer.label()
-                        + (balancer == Balancer.TRAEFIK
+                        + (balancer == Balancer.TRAEFIK_FAST
                                 ? ": this one learns of changes within 1 s, and by default that takes up to 17 s"
                                 : "")));
+        if (own.stream().allMatch(probe -> probe.through().isEmpty())) {
+            groups.forEach(group -> group.services().stream()
+                    .filter(ServiceBlock::isBehindTraefik)
+                    .forEach(service -> notChecked.add("requests through Traefik (--through traefik), which "
+                            + (round.isSingle(group) || ShutdownDelay.outlastsTraefik(group, service)
+                                    ? "learns of a change up to 17 s later"
+                                    : "uses a stopped instance for up to 17 s: the shutdown_delay of " + group
+                                            + " is shorter"))));
+        }
         return new Coverage(asked, notChecked);
     }
 

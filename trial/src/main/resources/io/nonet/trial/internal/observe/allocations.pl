@@ -8,6 +8,8 @@
 #                                            that was written since SINCE;
 #                                            "cut PLACE FOLDER KEY" if it left out that key, and all that come later level by level;
 #                                            "unnamed PATH" for each volume of an image at which nothing else is mounted;
+#                                            "unused TASK PATH" for each place for the data of a task, if all of them are empty;
+#                                            "created TASK PATH" for each empty folder that a task has made in its container;
 #                                            "host TASK NAME" for each container, and "shell TASK" if a shell runs the task's program
 #   watch ID SINCE MOVES 0 [HOST_PATH…]      returns at once, and looks at the same files in the moment in which the tasks have ended
 #   watched ID SINCE                         the "file" lines of that look, for what was written since SINCE
@@ -29,6 +31,7 @@ my $ID = qr/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
 my $MARK = '.nonet-disk';
 my $LAST_LOOK = '.nonet-last-look';
 my $MAX_FILES = 2000;
+my $MAX_FOLDERS = 100;
 my $MAX_VISITS = 50000;
 my $SYSTEM = qr{^(?:bin|dev|etc|lib\w*|proc|run|sbin|sys|usr/(?:bin|include|lib\w*|sbin|share))$};
 my $TIME = qr/(?<!\d)\d\d:\d\d:\d\d(?!\d)|"(?:ts|time|timestamp)": ?1\d{9}/;
@@ -199,24 +202,31 @@ sub signs_of_content {
     return 2 * grep({ /$TIME/ } @lines) >= @lines ? 'dated' : ();
 }
 
+sub is_empty {
+    return !grep { $_ ne $MARK && $_ ne 'lost+found' } entries($_[0]);
+}
+
 # Prints a storage and its files. Besides its place, name and folder on the client it has:
 #   key, shown  what the keys and the paths of its files start with
 #   task        whose it is, unless the tasks share it
 #   skip        a pattern for the paths in it to leave out
 #   written     a folder that has only the names of what was written
+#   is_container  whether it ends with its task
 #   home        gives the data folder of a path in it; by default that is the whole storage
 sub storage {
     my %is = @_;
     my ($folder, $shown, $key) = ($is{folder}, $is{shown}, $is{key} // $is{shown});
     line('storage', $is{name});
     my $youngest = first { 1 } sort { $b->{start} <=> $a->{start} } values %tasks;
-    my ($files, $visits, @paths) = (0, 0, '');
+    my ($files, $folders, $visits, @paths) = (0, 0, 0, '');
     while (@paths && $files < $MAX_FILES && $visits++ < $MAX_VISITS) {
         my $path = shift @paths;
         my $tail = $path eq '' ? '' : "/$path";
         my $full = $path eq '' && -d $folder ? "$folder/." : "$folder$tail";
         my @status = lstat $full or next;
         if (-d _) {
+            line('created', $is{task}, "$shown$tail")
+                if $is{is_container} && $status[9] >= $since && is_empty($full) && $folders++ < $MAX_FOLDERS;
             push @paths, grep { !$is{skip} || !/$is{skip}/ } map { $path eq '' ? $_ : "$path/$_" }
                 grep { $_ ne $MARK } entries(($is{written} // $folder) . $tail);
         } elsif (-f _ && $status[9] >= $since) {
@@ -299,7 +309,8 @@ sub container {
         return $found;
     };
     storage(place => 'other', name => "container $task->{container}", folder => $task->{root}, key => "$task->{name}:", shown => '',
-        task => $task->{name}, written => $upper, home => $home, skip => $upper ? qr/^(?:run|$mounted)$/ : qr/$SYSTEM|^(?:$mounted)$/);
+        is_container => 1, task => $task->{name}, written => $upper, home => $home,
+        skip => $upper ? qr/^(?:run|$mounted)$/ : qr/$SYSTEM|^(?:$mounted)$/);
 }
 
 # What is mounted into the tasks that have a file system of their own, and that file system if it is a container's.
@@ -310,16 +321,22 @@ sub volumes {
     my %seen;
     for my $task (@which) {
         my @mounts = mounts($task) or next;
+        my @for_data = $moves ? '/alloc/data' : ();
         for (@mounts) {
             my ($source, $point) = @$_{qw(source point)};
-            next if $point eq '/' || $_->{options} !~ /^rw/ || $_->{type} =~ /tmpfs/ || $source =~ /$id/ || $seen{"$_->{device} $source"}++;
+            next if $point eq '/' || $_->{options} !~ /^rw/ || $_->{type} =~ /tmpfs/ || $source =~ /$id/;
             next if $point =~ m{^/(?:(?:dev|proc|sys)(?:/|$)|etc/(?:hostname|hosts|resolv\.conf)$)};
             next if !-e "$task->{root}$point" || $of_node{inode("$task->{root}$point")};
             my $is_unnamed = $source =~ m{/[0-9a-f]{64}/_data$};
+            push @for_data, $point if !$is_unnamed && -d "$task->{root}$point";
+            next if $seen{"$_->{device} $source"}++;
             line('unnamed', $point) if $is_unnamed;
-            storage(place => $is_unnamed ? 'unnamed-volume' : 'volume', name => "mount $source",
+            storage(place => $is_unnamed ? 'unnamed-volume' : 'volume', name => "mount $source", is_container => $is_unnamed,
                 folder => "$task->{root}$point", key => "$task->{name}:$point", shown => $point, task => $task->{name});
         }
+        my $is_used = grep { !is_empty("$task->{root}$_") } @for_data;
+        $is_used ||= $moves && grep { -d "$task->{root}/local/$_" } entries("$task->{root}/local");
+        line('unused', $task->{name}, $_) for $is_used ? () : @for_data;
         container($task, @mounts) if $task->{container};
     }
 }

@@ -148,7 +148,9 @@ class DiskReaderTest {
                 now.cuts(),
                 Map.of(),
                 Set.of(),
-                Set.of());
+                Set.of(),
+                List.of(),
+                List.of());
         return DataLoss.of(new DiskRecord(
                 Map.of(ALLOCATION.id(), first),
                 List.of(new DiskRecord.Change(List.of(before), List.of(after))),

@@ -45,6 +45,7 @@ public final class ExampleRound {
 
     /** What else a round may have recorded. */
     public enum Flag {
+        RECOVERY,
         UNHEALTHY,
         LEFTOVER,
         MISSING_SERVICE,
@@ -219,7 +220,13 @@ public final class ExampleRound {
         return new RoundRecord(
                 "made-up",
                 impact,
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, maxOutage, Set.of(), false),
+                new Limits(
+                        Duration.ofSeconds(3),
+                        Duration.ZERO,
+                        maxOutage,
+                        Set.of(),
+                        false,
+                        flags.contains(Flag.RECOVERY)),
                 "it happened",
                 given(Flag.TROUBLE, Troubles.throughout("busy")),
                 check,

@@ -20,7 +20,12 @@ class GroupTest {
             """)
     void isWaitedForOnlyIfAnEarlyEndOfItsDeploymentWouldChangeTheVerdict(String fields, int maxOutage, int wait) {
         Limits limits = new Limits(
-                Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(maxOutage)), Set.of(), false);
+                Duration.ofSeconds(3),
+                Duration.ZERO,
+                Optional.of(Duration.ofMinutes(maxOutage)),
+                Set.of(),
+                false,
+                false);
 
         assertThat(TestingGroups.group(fields).timeToGiveUp(limits)).hasMinutes(wait);
     }

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RequestsTest {
-    private static final Limits A_MINUTE =
-            new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of(), false);
+    private static final Limits A_MINUTE = new Limits(
+            Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of(), false, false);
     private static final int PER_SECOND = 50;
     private static final long STEP = 1_000_000_000 / PER_SECOND;
 

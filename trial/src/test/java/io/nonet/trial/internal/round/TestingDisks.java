@@ -26,11 +26,28 @@ public final class TestingDisks {
                 List.of(),
                 Map.of("db", id),
                 Set.of(),
-                Set.of());
+                Set.of(),
+                List.of(),
+                List.of());
     }
 
     public static Disk container(String id, String... files) {
         return disk(id, Place.OTHER, "client container " + id, files);
+    }
+
+    /** The task {@code t} has left its volume {@code /data} empty, and has made these folders in its container. */
+    public static DiskRecord withEmptyVolume(String... created) {
+        Disk disk = new Disk(
+                container("old").allocation(),
+                Set.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Set.of(),
+                List.of(new Disk.Folder("t", "/data")),
+                Stream.of(created).map(path -> new Disk.Folder("t", path)).toList());
+        return replaced(disk, disk);
     }
 
     public static Disk volume(String id, String... files) {

@@ -55,6 +55,7 @@ class FragilePassTest {
                                 Duration.ZERO,
                                 Optional.of(Duration.ofSeconds(accepted)),
                                 Set.of(),
+                                false,
                                 false))
                         .group(group, List.of(), List.of(restartedAt(30)), Optional.empty(), TestingRound.NO_FILES)
                         .requests(TestingRound.tenSeconds(

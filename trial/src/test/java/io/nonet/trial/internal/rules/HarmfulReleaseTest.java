@@ -34,6 +34,7 @@ class HarmfulReleaseTest {
                         Duration.ZERO,
                         Optional.of(Duration.ofMinutes(minutes)),
                         Set.of(),
+                        false,
                         false),
                 saved.evidence(),
                 saved.troubles(),

@@ -164,7 +164,7 @@ class NomadCausesTest {
         assertThat(failing(Impact.of(Kind.INDIRECT), group, "refused")
                         .group(group, TestingJob.allocation("aaaaaaaa", "g", "a", "running", Map.of("t", task)))
                         .told())
-                .endsWith(isAdvised ? "+change_mode" : "template-restart");
+                .matches(isAdvised ? ".*\\+change_mode" : ".*template-restart(, address-in-env)?");
     }
 
     @Test

@@ -48,7 +48,7 @@ class RetryTest {
     @CsvSource({"a bx a b, false, FAILED, true", "a bx a b, true, PASSED, true", "a bx ax b, true, FAILED, false"})
     void onlyTheUserCanSayThatCallersRetry(String story, boolean retries, Verdict verdict, boolean isNoted) {
         JobTried result = new TestingRound(Impact.of(Kind.GRACEFUL, Trait.DRAINS))
-                .limits(new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), retries))
+                .limits(new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.empty(), Set.of(), retries, false))
                 .group(TestingGroups.group("'Services':[{'Name':'web','PortLabel':'http'}]"))
                 .requests(requests(story))
                 .verdict();

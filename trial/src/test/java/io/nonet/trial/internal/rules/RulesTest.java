@@ -33,6 +33,7 @@ import io.nonet.trial.internal.round.Sighting.StillThere;
 import io.nonet.trial.internal.round.Sighting.UnfinishedUpdate;
 import io.nonet.trial.internal.round.Sighting.Unmoved;
 import io.nonet.trial.internal.round.Sighting.WithoutConsul;
+import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.TestingGroups;
 import io.nonet.trial.internal.round.TestingRound;
 import io.nonet.trial.internal.round.Trait;
@@ -255,6 +256,22 @@ class RulesTest {
                 on -> drain().with(Flag.TROUBLE).failing(3, 4, Requests.CLOSED).lostWrites(on ? 0 : 5));
         EXAMPLES.put(MissingService.class, on -> (on ? calm() : calm().check(".", ".")).with(Flag.MISSING_SERVICE));
         EXAMPLES.put(WorkNotChecked.class, on -> crash().events(KILL).beside(on ? DELAY : WEB));
+        EXAMPLES.put(
+                SingleDowntime.class, on -> crash().job("service", on ? 1 : 2).failing(1, 9));
+        EXAMPLES.put(UnusedVolume.class, on -> (on ? crash() : crash().check(".", "."))
+                .events("t Started")
+                .disks(TestingDisks.withEmptyVolume("/srv/db")));
+        EXAMPLES.put(UnprovenRecovery.class, on -> crash().job("service", 1)
+                .events("t Started")
+                .disks(declaring(Set.of("/data")))
+                .with(Flag.RECOVERY, on));
+        EXAMPLES.put(RestartLoop.class, on -> crash().saw(on ? new Sighting.Looping("g", "t") : CRASHED));
+        EXAMPLES.put(KilledInShutdown.class, on -> drain().group(task("'KillTimeout':1"))
+                .with(Flag.UNHEALTHY)
+                .events("t Killing, t Terminated=" + (on ? 137 : 0), "t Started, t Terminated=1"));
+        EXAMPLES.put(StoppedOnReconnect.class, on -> new ExampleRound(Kind.GRACEFUL, Trait.DISCONNECTS_CLIENTS)
+                .failing(1, 9)
+                .group(on ? WEB : "'MaxClientDisconnect':60000000000"));
         EXAMPLES.put(NotChecked.class, on -> crash().with(Flag.NO_REQUESTS, on));
     }
 
@@ -369,7 +386,16 @@ class RulesTest {
 
     /** No files, in an image that declares these volumes. */
     private static DiskRecord declaring(Set<String> volumes) {
-        Disk disk = new Disk(container("old").allocation(), Set.of(), Map.of(), List.of(), Map.of(), Set.of(), volumes);
+        Disk disk = new Disk(
+                container("old").allocation(),
+                Set.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                volumes,
+                List.of(),
+                List.of());
         return replaced(disk, container("new"));
     }
 }

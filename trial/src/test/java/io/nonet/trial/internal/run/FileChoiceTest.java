@@ -7,6 +7,7 @@ import io.nonet.jobs.testing.TestingJob;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Limits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -31,9 +32,9 @@ class FileChoiceTest {
             service | "'Tasks':[{'RestartPolicy':{'Mode':'delay','Interval':86400000000000}}]"            | crashing-task                   |
             system  | "'Tasks':[{}]"                                                                      | rebooted-client crashing-task   |
             system  | "'Tasks':[{'RestartPolicy':{'Mode':'delay'}}]"                                      | rebooted-client                 |
-            service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http'}]}]"                            |                                 | hung-task
-            service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]" | hung-task                       |
-            service | "'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]"              |                                 |
+            service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http'}]}]"                            |                                 | hung-task disconnected-clients
+            service | "'Tasks':[{}],'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]" | hung-task                       | disconnected-clients
+            service | "'Services':[{'Checks':[{'Type':'http','CheckRestart':{'Limit':3}}]}]"              |                                 | disconnected-clients
             system  | "'Tasks':[{'RestartPolicy':{'Attempts':4,'Interval':60000000000}}]"                 | rebooted-client                 |
             service | "'Tasks':[{}],'ReschedulePolicy':{'Unlimited':false,'Attempts':3,'Interval':120000000000}" |                          |
             batch   | "'Tasks':[{'Templates':[{'EmbeddedTmpl':'{{ key `a` }}'}]}]"                        |                                 |
@@ -41,7 +42,7 @@ class FileChoiceTest {
     void aFileAddsWhatItCallsForAndNamesWhatIsLeftOut(
             String type, String fields, @Nullable String added, @Nullable String leftOut) {
         List<JobModel> jobs = job(type, fields);
-        Selection chosen = Selection.USUAL.forJobs(jobs, NINE);
+        Selection chosen = Selection.USUAL.forJobs(jobs, NINE, Limits.DEFAULT);
 
         assertThat(chosen.all())
                 .containsAll(Disturbance.chosen("basic"))
@@ -57,7 +58,7 @@ class FileChoiceTest {
     @ValueSource(strings = {"basic", "killed-task", "none"})
     void aChoiceOfTheUserStaysAsItIs(String against) {
         assertThat(Selection.parse(against)
-                        .forJobs(job("system", "'Tasks':[{}]"), NINE)
+                        .forJobs(job("system", "'Tasks':[{}]"), NINE, Limits.DEFAULT)
                         .all())
                 .isEqualTo(Disturbance.chosen(against));
     }
@@ -68,7 +69,10 @@ class FileChoiceTest {
         JobModel job = JobModel.of(
                 TestingJob.job("{'Name':'g','Count':1,'Tasks':[{}]}").with(json -> json.put("Type", type)));
 
-        assertThat(Selection.USUAL.forJobs(List.of(job), NINE).all().contains(Disturbance.ISOLATED_CLIENT))
+        assertThat(Selection.USUAL
+                        .forJobs(List.of(job), NINE, Limits.DEFAULT)
+                        .all()
+                        .contains(Disturbance.ISOLATED_CLIENT))
                 .isEqualTo(isAdded);
     }
 

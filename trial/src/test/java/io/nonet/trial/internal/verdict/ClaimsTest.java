@@ -98,7 +98,15 @@ class ClaimsTest {
     void aVolumeOfTheImageIsNeverPassedOverInSilence() {
         Disk plain = TestingDisks.container("old");
         Disk disk = new Disk(
-                plain.allocation(), plain.storages(), Map.of(), List.of(), Map.of(), Set.of(), Set.of("/uploads"));
+                plain.allocation(),
+                plain.storages(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Set.of("/uploads"),
+                List.of(),
+                List.of());
         TestingRound round = new TestingRound(UPDATE)
                 .group(GROUP, TestingDisks.replaced(disk, TestingDisks.container("new")))
                 .requests(tenSeconds(HTTP, ""));
@@ -186,7 +194,12 @@ class ClaimsTest {
         Integer[] failing = {1, 2, 3, 4, 5, 6, 7};
         TestingRound round = new TestingRound(Impact.of(Kind.CRASH, Trait.KILLS_TASK))
                 .limits(new Limits(
-                        Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofSeconds(5)), Set.of(), false))
+                        Duration.ofSeconds(3),
+                        Duration.ZERO,
+                        Optional.of(Duration.ofSeconds(5)),
+                        Set.of(),
+                        false,
+                        false))
                 .group(WITH_PEERS)
                 .traffic(
                         tenSeconds(TCP.writing("etcd"), "timeout", failing),

@@ -180,7 +180,13 @@ class RoundJudgeTest {
         return new RoundRecord(
                 "made-up",
                 impact,
-                new Limits(Duration.ofSeconds(3), Duration.ZERO, Optional.of(Duration.ofMinutes(1)), Set.of(), false),
+                new Limits(
+                        Duration.ofSeconds(3),
+                        Duration.ZERO,
+                        Optional.of(Duration.ofMinutes(1)),
+                        Set.of(),
+                        false,
+                        false),
                 "it happened",
                 Optional.empty(),
                 Optional.empty(),

@@ -1,0 +1,36 @@
+package io.nonet.cli.trial;
+
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.internal.FindingType;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The command that takes the user further after a result. */
+final class NextCommand {
+    private NextCommand() {}
+
+    /** @param command that of the trial */
+    static List<String> lines(List<JobTried> tried, List<Problem> problems, String command) {
+        boolean hasEmptyVolume = tried.stream()
+                .anyMatch(one -> FindingType.UNUSED_VOLUME.isIn(one) || FindingType.EMPTY_VOLUME.isIn(one));
+        if (hasEmptyVolume) {
+            return next(
+                    "test its data with two requests of its API, which write and read record {n}, such as",
+                    command + " --records 'PUT /PATH/{n} hello -> GET /PATH/{n}'");
+        } else if (problems.isEmpty()) {
+            return List.of();
+        } else if (problems.get(0).severity() == Problem.Severity.SINGLE_DOWNTIME) {
+            return next(
+                    "if it only has to come back by itself and with its data, accept the downtime",
+                    command + " --recovery");
+        } else if (!problems.get(0).advice().isEmpty()) {
+            return next("let Nonet try the changes, and print those that help as a diff", command + " --fix");
+        }
+        return next("see the timeline and the logs", "./nonet report --open");
+    }
+
+    private static List<String> next(String purpose, String command) {
+        return Stream.concat(Paragraphs.wrap("Next: " + purpose + ":", 0).stream(), Stream.of("  " + command))
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.nonet.cli.trial;
+
+import io.nonet.observe.internal.FindingType;
+
+/** Names a problem in a few words. */
+final class ProblemTitle {
+    private ProblemTitle() {}
+
+    /** Words that follow "job", such as {@code web drops requests: it runs out of memory}. */
+    static String of(Problem problem) {
+        if (problem.severity() == Problem.Severity.SINGLE_DOWNTIME) {
+            return problem.job() + " has downtime, since it runs a single instance";
+        }
+        String what =
+                failure(FindingType.of(problem.worst().failures().get(0).id()).orElse(FindingType.NOT_SURVIVED));
+        String why = problem.causes().stream()
+                .flatMap(one -> FindingType.of(one.id()).map(ProblemTitle::cause).stream())
+                .filter(words -> !words.isEmpty())
+                .findFirst()
+                .map(": "::concat)
+                .or(() -> problem.advice().stream().findFirst().map(change -> "; change " + change.stanza()))
+                .orElse("");
+        return problem.job() + " " + what + why;
+    }
+
+    private static String failure(FindingType type) {
+        return switch (type) {
+            case FAILED_REQUESTS -> "drops requests";
+            case OUTAGE -> "has an outage";
+            case CHECK_FAILED -> "fails your check";
+            case DEPENDENCY -> "fails when a dependency does";
+            case NOT_BACK, UNHEALTHY -> "does not recover";
+            case RESTART_LOOP -> "is stuck in a restart loop";
+            case CANNOT_RESTART -> "cannot restart after a crash";
+            case HANGS -> "is not restarted when it hangs";
+            case GIVEN_UP -> "stays down after repeated failures";
+            case NOT_REPLACED -> "is not rescheduled when a client is away";
+            case REPLACED -> "is rescheduled needlessly";
+            case STUCK_DRAIN -> "blocks a node drain";
+            case STUCK_UPDATE -> "does not finish its deployment";
+            case LEFT_OVER -> "leaves a process or a service behind";
+            case TEMPLATE_GAVE_UP -> "is killed when its template runs out of retries";
+            case CHANGED_PORT -> "drops a static port";
+            case REMOVED_SERVICE -> "drops a service";
+            case BAD_RELEASE_ACCEPTED -> "rolls a broken version out";
+            case NOT_REVERTED -> "stays down after a broken deployment";
+            case WORK_REPEATED -> "repeats its work";
+            case WORK_LOST -> "leaves its work unfinished";
+            case WRITES_LOST -> "loses acknowledged writes";
+            case RECORDS_SPLIT -> "has different data in each instance";
+            case DATA_LEFT_BEHIND, DATA_SHRUNK -> "loses its data";
+            case DATA_NOT_USED -> "ignores its old data after a restart";
+            case UNUSED_VOLUME -> "does not use its volume, and probably loses its data";
+            default -> "fails";
+        };
+    }
+
+    /** Empty if it adds nothing to the words for its failure. */
+    private static String cause(FindingType type) {
+        return switch (type) {
+            case TEMPLATE_RESTART -> "a template restarts all its tasks at once";
+            case UNSTABLE_TEMPLATE -> "a template changes each time it is rendered";
+            case ADDRESS_IN_ENV -> "an address in an env template restarts it";
+            case STALE_TEMPLATE -> "it keeps using old addresses";
+            case EARLY_CHECK -> "its check passes before it is ready";
+            case GROUPS_UPDATED_TOGETHER -> "all its groups are updated at once";
+            case SPLIT_BRAIN -> "an isolated member accepts writes";
+            case ONE_WRITER -> "it depends on one primary";
+            case STALE_REPLICA -> "a replica stops replicating";
+            case VOLUME_USED_TWICE -> "two instances use one volume";
+            case NO_QUORUM -> "two members keep no quorum";
+            case OLD_VERSION_BROKEN -> "the new version breaks the old one";
+            case CHECK_RESTART -> "check_restart restarts it";
+            case NOT_PREPARED_AGAIN -> "a restart skips its setup";
+            case ENDED_BY_SIGNAL -> "its change_signal kills it";
+            case CHANGE_SCRIPT -> "its change_script fails";
+            case UNCHECKED_LOOKUP -> "nomadService ignores health checks";
+            case GROUPS_ON_ONE_CLIENT -> "all its groups run on one client";
+            case STOPPED_FIRST -> "its tasks stop in the wrong order";
+            case KILLED_IN_SHUTDOWN -> "it is killed before its shutdown ends";
+            case STOPPED_ON_RECONNECT -> "Nomad stops it when its clients reconnect";
+            case PORT_TAKEN -> "its port is in use";
+            case OUT_OF_MEMORY -> "it runs out of memory";
+            case VAULT_LOGIN -> "it gets no Vault token";
+            case TASK_ENDED -> "a task fails";
+            case CUT_OFF -> "it stops with requests in flight";
+            case SYSTEM_UPDATE -> "all its instances are replaced at once";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,37 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.KILLED_IN_SHUTDOWN;
+import static io.nonet.trial.internal.round.Trait.CHANGES_FILE;
+
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
+
+/** A task was killed while it shut down, and its replacement has crashed. */
+final class KilledInShutdown implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        if (!facts.impact.stopsInstances() || facts.impact.has(CHANGES_FILE) || !report.has(TaskEnded.class)) {
+            return;
+        }
+        facts.events
+                .firstFailure()
+                .filter(crash -> facts.killed.contains(crash.task()))
+                .ifPresent(crash -> {
+                    Duration limit = facts.group.killTimeout(crash.task());
+                    String text = "Nomad killed task " + crash.task() + " after its kill_timeout of "
+                            + Phrases.seconds(limit) + ", before it had finished its shutdown.";
+                    report.add(KILLED_IN_SHUTDOWN, facts.tasks.origin(crash), text);
+                    if (limit.compareTo(Group.MAX_KILL_TIMEOUT) < 0) {
+                        String lines = ServiceAdvice.inTask(crash.task(), "kill_timeout = \"30s\"");
+                        report.advise(
+                                facts.group,
+                                "kill_timeout",
+                                "Let the task finish its shutdown. That does not help after a crash.",
+                                lines);
+                    }
+                });
+    }
+}

@@ -1,0 +1,20 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.RESTART_LOOP;
+
+import io.nonet.trial.internal.facts.SightingFacts;
+import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.Sighting;
+
+/** A task that keeps restarting has not recovered between two restarts. */
+final class RestartLoop implements Rule<SightingFacts> {
+    @Override
+    public void check(SightingFacts facts, Report report) {
+        if (facts.sighting() instanceof Sighting.Looping seen) {
+            Group group = facts.group(seen.group());
+            String text =
+                    "Task " + seen.task() + " of " + group + " keeps restarting, although the disturbance is over";
+            report.add(RESTART_LOOP, group.origin(), text);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.SINGLE_DOWNTIME;
+
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Observation.JobTried.Location;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.JobFacts;
+import io.nonet.trial.internal.facts.RoundFacts;
+import io.nonet.trial.internal.round.GroupRecord;
+import io.nonet.trial.internal.round.RoundRecord;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Marks the blocks whose failures are nothing but the downtime of a single instance. */
+final class SingleDowntime implements Rule<JobFacts> {
+    @Override
+    public void check(JobFacts job, Report report) {
+        if (job.limits.recovery()
+                || job.round.record.groups().stream().noneMatch(seen -> wasDown(job.round.record, seen))) {
+            return;
+        }
+        Set<Optional<Location>> blocks = failing(report);
+        JobFacts recovering = new JobFacts(new RoundFacts(job.round.record.withRecovery()), job.record);
+        blocks.removeAll(failing(Report.of(Rules.FAILURES, recovering)));
+        for (Optional<Location> block : blocks) {
+            String text = "With --recovery this downtime of a single instance is accepted.";
+            report.add(
+                    new Finding(SINGLE_DOWNTIME.id(), Finding.NOTE, text, Optional.empty(), Optional.empty(), block));
+        }
+    }
+
+    private static boolean wasDown(RoundRecord round, GroupRecord seen) {
+        return round.isSingle(seen.group()) && !round.downFor(seen).isZero();
+    }
+
+    private static Set<Optional<Location>> failing(Report report) {
+        return report.findings(Finding.FAILURE)
+                .filter(one -> FindingType.gravityOf(one) == FindingType.Gravity.TEMPORARY)
+                .map(Finding::location)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+}

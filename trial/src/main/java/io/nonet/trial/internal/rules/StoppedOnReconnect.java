@@ -1,0 +1,31 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.STOPPED_ON_RECONNECT;
+import static io.nonet.trial.internal.round.Trait.DISCONNECTS_CLIENTS;
+
+import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.advice.ServiceAdvice;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Group;
+
+/** Nomad has stopped instances that had kept running while their clients were disconnected. */
+final class StoppedOnReconnect implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        Group group = facts.group;
+        if (!facts.impact.has(DISCONNECTS_CLIENTS) || !facts.hasSuffered() || group.plansForDisconnects()) {
+            return;
+        }
+        report.add(
+                STOPPED_ON_RECONNECT,
+                "Nomad marked the allocations of " + group
+                        + " as lost, and stopped them when their clients reconnected, before any replacement was healthy.");
+        String why = "Let instances keep running when their client reconnects within this time.";
+        if (VersionFacts.DISCONNECT_BLOCK.holdsFor(group.nomad())) {
+            report.advise(group, "disconnect", why, ServiceAdvice.block("disconnect", "lost_after = \"1h\""));
+        } else {
+            report.advise(group, "max_client_disconnect", why, "max_client_disconnect = \"1h\"");
+        }
+        report.supersedesAdviceOf(Rule.OfSettings.class);
+    }
+}

@@ -1,0 +1,34 @@
+package io.nonet.trial.internal.rules;
+
+import static io.nonet.observe.internal.FindingType.EMPTY_VOLUME;
+import static io.nonet.observe.internal.FindingType.UNUSED_VOLUME;
+
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.trial.internal.facts.EmptyVolumes;
+import io.nonet.trial.internal.facts.GroupFacts;
+import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
+
+/** A job that mounts a volume means to keep data there. Records and the user's check know better whether it does. */
+final class UnusedVolume implements Rule<GroupFacts> {
+    @Override
+    public void check(GroupFacts facts, Report report) {
+        boolean isSettled =
+                facts.round.checkPassed() || facts.data.written.stream().anyMatch(Traffic::hasAllRecords);
+        if (isSettled || facts.job.substitutes().standIns() || !facts.events.have(EventType.STARTED)) {
+            return;
+        }
+        for (EmptyVolumes empty : facts.data.emptyVolumes) {
+            Origin task = facts.group.task(empty.task()).orElseThrow().origin();
+            String text = "The volume at " + Phrases.some(empty.paths()) + " of task " + empty.task() + " stayed empty";
+            if (!empty.instead().isEmpty()) {
+                String instead = ". The task created " + Phrases.some(empty.instead())
+                        + " instead, which each restart discards.";
+                report.add(UNUSED_VOLUME, task, text + instead);
+            } else {
+                report.add(EMPTY_VOLUME, task, text + ", so nothing shows that its data would be kept.");
+            }
+        }
+    }
+}
