@@ -12,10 +12,14 @@ import io.nonet.topology.internal.Components;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,54 +49,84 @@ public final class Evidence {
     }
 
     private static void collect(Topology topology, Machine machine, RunFolder folder, Redaction ofRun) {
-        NodeSpec node = machine.node();
-        Map<String, String> files = new LinkedHashMap<>();
-        Stream.concat(
-                        Stream.of(NodeFiles.ENVIRONMENT),
-                        Stream.of(Agent.values())
-                                .filter(node::runs)
-                                .map(agent -> agent == Agent.CONSUL ? CONSUL : NOMAD))
-                .forEach(path -> files.put(path, orReason(() -> read(machine, path))));
+        Map<String, String> files = outputs(machine, commands(topology, machine.node()));
         Redaction redaction = ofRun.and(secrets(files));
-        String prefix = "nodes/" + node.name() + "/";
-        for (Service service : Service.values()) {
-            String log = orReason(() -> machine.log(service, LOG_LINES));
-            if (!log.isEmpty()) {
-                folder.attach(prefix + service.label() + ".log", log, redaction);
+        files.forEach((name, text) -> {
+            if (!text.isEmpty() || !name.endsWith(".log")) {
+                folder.attach("nodes/" + machine.node().name() + "/" + name, text, redaction);
             }
-        }
+        });
+    }
+
+    /** By the names of their files. */
+    private static Map<String, String> commands(Topology topology, NodeSpec node) {
         Map<String, String> commands = new LinkedHashMap<>();
-        commands.put("packet-filter", "nft list ruleset");
-        commands.put("toxiproxy-links", "toxiproxy-cli list");
-        commands.put("processes", "ps axfo pid,stat,etime,comm");
+        Consumer<String> copy = path -> commands.put(nameOf(path), "cat " + path);
+        copy.accept(NodeFiles.ENVIRONMENT);
+        Stream.of(Service.values()).forEach(service -> commands.put(service.label() + ".log", tail(service.label())));
+        commands.put("packet-filter.txt", "nft list ruleset");
+        commands.put("toxiproxy-links.txt", "toxiproxy-cli list");
+        commands.put("processes.txt", "ps axfo pid,stat,etime,comm");
         for (String service : Components.services(topology, node)) {
-            if (Stream.of(Service.values()).noneMatch(known -> known.label().equals(service))) {
-                commands.put(service, "tail -n " + LOG_LINES + " /var/log/nonet/" + service + "/current");
+            if (!commands.containsKey(service + ".log")) {
+                commands.put(service + ".txt", tail(service));
             }
         }
         if (node.runs(Agent.CONSUL)) {
-            commands.put("consul-members", "consul members");
+            copy.accept(CONSUL);
+            commands.put("consul-members.txt", "consul members");
+        }
+        if (node.runs(Agent.NOMAD)) {
+            copy.accept(NOMAD);
         }
         // A client would only pass these on to a server.
         if (node.is(Agent.CONSUL.servers())) {
-            commands.put("consul-raft-peers", "consul operator raft list-peers");
+            commands.put("consul-raft-peers.txt", "consul operator raft list-peers");
         }
         if (node.is(Agent.NOMAD.servers())) {
-            commands.put("nomad-members", "nomad server members");
-            commands.put("nomad-raft-peers", "nomad operator raft list-peers");
-            commands.put("nomad-nodes", "nomad node status");
+            commands.put("nomad-members.txt", "nomad server members");
+            commands.put("nomad-raft-peers.txt", "nomad operator raft list-peers");
+            commands.put("nomad-nodes.txt", "nomad node status");
         }
-        files.forEach(
-                (path, text) -> folder.attach(prefix + path.substring(path.lastIndexOf('/') + 1), text, redaction));
-        commands.forEach((name, command) ->
-                folder.attach(prefix + name + ".txt", orReason(() -> output(machine, command)), redaction));
+        return commands;
+    }
+
+    private static String nameOf(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private static String tail(String service) {
+        return "tail -n " + LOG_LINES + " /var/log/nonet/" + service + "/current 2>/dev/null";
+    }
+
+    /** Runs all in one shell, since reaching a node costs more than most of the commands do. */
+    private static Map<String, String> outputs(Machine machine, Map<String, String> commands) {
+        String separator = UUID.randomUUID().toString();
+        long seconds = machine.hostSpeed().stretch(COMMAND_LIMIT).toSeconds();
+        String script = commands.values().stream()
+                .map(command -> "timeout " + seconds + " " + command)
+                .collect(Collectors.joining("\nprintf " + separator + "\n", "exec 2>&1\n", ""));
+        Map<String, String> files = new LinkedHashMap<>();
+        try {
+            ExecResult result = machine.exec(LIMIT.multipliedBy(commands.size()), List.of("sh", "-c", script));
+            Iterator<String> parts =
+                    List.of(result.stdout().split(separator, -1)).iterator();
+            commands.keySet().forEach(name -> files.put(name, parts.hasNext() ? parts.next() : "not available\n"));
+        } catch (MachineException e) {
+            commands.keySet().forEach(name -> files.put(name, "not available: " + e.getMessage() + "\n"));
+            // A container that is down still has its logs.
+            for (Service service : Service.values()) {
+                files.put(service.label() + ".log", orReason(() -> machine.log(service, LOG_LINES)));
+            }
+        }
+        return files;
     }
 
     private static List<String> secrets(Map<String, String> files) {
         List<String> keys = new ArrayList<>();
         for (String path : List.of(CONSUL, NOMAD)) {
             try {
-                JsonNode configuration = JSON.readTree(files.getOrDefault(path, "{}"));
+                JsonNode configuration = JSON.readTree(files.getOrDefault(nameOf(path), "{}"));
                 keys.addAll(configuration.findValuesAsText("encrypt"));
                 keys.addAll(configuration.findValuesAsText("token"));
                 configuration.at("/acl/tokens").forEach(token -> keys.add(token.asText()));
@@ -101,16 +135,6 @@ public final class Evidence {
             }
         }
         return keys;
-    }
-
-    private static String read(Machine machine, String path) {
-        return machine.exec(LIMIT, List.of("cat", path)).stdout();
-    }
-
-    private static String output(Machine machine, String command) {
-        long seconds = machine.hostSpeed().stretch(COMMAND_LIMIT).toSeconds();
-        ExecResult result = machine.exec(LIMIT, List.of(("timeout " + seconds + " " + command).split(" ", -1)));
-        return result.stdout() + result.stderr();
     }
 
     /** The text, or the reason why it is not available. */

@@ -89,6 +89,14 @@ record Problem(List<Occurrence> occurrences) {
                 .findFirst();
     }
 
+    /** Whether no advised lines remove its cause. Nonet does not edit the text of a template. */
+    boolean needsMoreThanLines() {
+        return advice().isEmpty()
+                || causes().stream()
+                        .anyMatch(
+                                one -> Findings.isAny(one, FindingType.UNSTABLE_TEMPLATE, FindingType.ADDRESS_IN_ENV));
+    }
+
     /** What to do, if there are no lines to change. A cause knows that better than a failure. */
     Optional<String> remedy() {
         return Stream.concat(causes().stream(), worst().failures().stream())

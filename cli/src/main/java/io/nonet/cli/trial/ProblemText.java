@@ -70,15 +70,19 @@ final class ProblemText {
 
     private List<String> details(Problem problem) {
         List<String> texts = new ArrayList<>(whatHappened(problem));
-        why(problem).forEach(text -> texts.add("Why: " + text));
+        List<String> reasons = why(problem).toList();
+        reasons.stream().limit(1).forEach(text -> texts.add("Why: " + text));
         List<String> changes = changes(problem.worst().result(), advice(problem), 2);
-        if (problem.advice().isEmpty() || problem.causes().stream().anyMatch(FindingType.UNSTABLE_TEMPLATE::matches)) {
+        if (problem.needsMoreThanLines()) {
             problem.remedy().ifPresent(remedy -> texts.add("Fix: " + remedy));
         } else if (changes.isEmpty()) {
             texts.add("Fix: Make the change above.");
         }
-        return Stream.concat(texts.stream().flatMap(text -> Paragraphs.wrap(text).stream()), changes.stream())
-                .toList();
+        List<String> lines = new ArrayList<>();
+        texts.forEach(text -> lines.addAll(Paragraphs.wrap(text)));
+        lines.addAll(changes);
+        reasons.stream().skip(1).forEach(text -> lines.addAll(Paragraphs.wrap("Also: " + text)));
+        return lines;
     }
 
     private List<String> whatHappened(Problem problem) {
@@ -104,7 +108,8 @@ final class ProblemText {
     private Stream<String> why(Problem problem) {
         if (isVerbose) {
             return problem.occurrences().stream()
-                    .flatMap(one -> Stream.concat(one.causes().stream(), context(one)))
+                    .flatMap(one -> Stream.of(problem.causes().stream(), one.causes().stream(), context(one))
+                            .flatMap(some -> some))
                     .map(Finding::text)
                     .distinct();
         }

@@ -34,7 +34,7 @@ final class ProblemTitle {
             case CANNOT_RESTART -> "cannot restart after a crash";
             case HANGS -> "is not restarted when it hangs";
             case GIVEN_UP -> "stays down after repeated failures";
-            case NOT_REPLACED -> "is not rescheduled when a client is away";
+            case NOT_REPLACED -> "gets no healthy replacement";
             case REPLACED -> "is rescheduled needlessly";
             case STUCK_DRAIN -> "blocks a node drain";
             case STUCK_UPDATE -> "does not finish its deployment";

@@ -11,8 +11,10 @@ import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.run.FileChoice;
 import io.nonet.trial.internal.run.TrialOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,11 +97,26 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 texts.add("Asked: " + Phrases.some(Survival.asked(tried)));
             }
             texts.addAll(evidence(TrialClaims.of(tried)));
-            OutcomeWords.notChecked(outcome).forEach(text -> texts.add("Not checked: " + text));
+            texts.addAll(briefGaps());
         }
         texts.add("The report and --verbose have each disturbance, and all details.");
         return Stream.concat(Stream.of(""), texts.stream().flatMap(text -> Paragraphs.wrap(text, 0).stream()))
                 .toList();
+    }
+
+    /** The disturbances that were left out share a line. */
+    private List<String> briefGaps() {
+        List<String> gaps = new ArrayList<>(OutcomeWords.notChecked(outcome));
+        List<String> leftOut = new ArrayList<>();
+        for (Disturbance one : Disturbance.values()) {
+            if (gaps.removeIf(gap -> gap.endsWith(FileChoice.howToTry(one)))) {
+                leftOut.add(one.label());
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            gaps.add("other disturbances that may harm it (--against " + String.join(",", leftOut) + ")");
+        }
+        return gaps.stream().map("Not checked: "::concat).toList();
     }
 
     private List<String> allEvidence(List<JobTried> tried) {
@@ -175,7 +192,11 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                 .filter(finding -> switch (FindingType.gravityOf(finding)) {
                     case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
                     case DETAIL -> isVerbose;
-                    default -> !FindingType.EMPTY_VOLUME.matches(finding);
+                    default ->
+                        !FindingType.EMPTY_VOLUME.matches(finding)
+                                && (isVerbose
+                                        || !FindingType.NO_SPARE_CLIENT.matches(finding)
+                                        || !FindingType.PINNED.isIn(one));
                 });
     }
 

@@ -262,6 +262,35 @@ class TryOutputTest {
                 .contains(next);
     }
 
+    @Test
+    void theHangOfASingleInstanceIsKeptApartFromWhatItDoesToAnotherGroup() {
+        Advice watch = new Advice("check_restart", "why", "lines");
+        Finding cause = FindingType.ADDRESS_IN_ENV.finding("an address");
+        JobTried bare = with(
+                "hung-task",
+                Verdict.FAILED,
+                FindingType.HANGS.finding("a hang"),
+                FindingType.UNWATCHED_TASK.finding("no watch"),
+                FindingType.OUTAGE.finding("a silence"),
+                FindingType.SINGLE_DOWNTIME.finding("of one"),
+                cause);
+
+        List<Problem> problems = Problems.of(List.of(new JobTried(
+                bare.disturbance(),
+                bare.verdict(),
+                bare.reason(),
+                bare.requests(),
+                bare.failedRequests(),
+                bare.longestSilence(),
+                bare.backAfter(),
+                List.of(),
+                List.of(watch),
+                bare.details())));
+
+        assertThat(problems).map(Problem::advice).containsExactly(List.of(), List.of(watch));
+        assertThat(problems.get(0).causes()).containsExactly(cause);
+    }
+
     private static List<String> lines(TrialResult result) {
         return new TrialText(TestingResults.outcome(result), name -> name, false).lines();
     }

@@ -7,6 +7,7 @@ import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.Sighting.StillLacking;
 import io.nonet.trial.internal.round.Sighting.Unmoved;
@@ -67,7 +68,7 @@ public final class Comeback {
         for (Group group : jobs.groups()) {
             for (String task : group.lastingTasks()) {
                 List<Duration> runs = events.apply(group).interruptedRuns(task);
-                if (runs.size() > group.count()) {
+                if (runs.size() > group.count() && !mayRestartLate(group)) {
                     Duration time =
                             Collections.min(List.of(Collections.max(runs).multipliedBy(2), TO_SUCCEED_AGAIN));
                     Optional<String> calm = waits.until(
@@ -140,6 +141,12 @@ public final class Comeback {
     private void awaitRequests(String what, boolean hopeful) {
         Duration limit = hopeful && notes.failing().isEmpty() ? limits.extend(TO_SUCCEED_AGAIN) : Duration.ZERO;
         setup.awaitRequests(what, limit, begin).forEach(notes::stillFails);
+    }
+
+    /** With a long splay, a restart after the calm may still be the disturbance's. */
+    private static boolean mayRestartLate(Group group) {
+        return group.block().templates().stream()
+                .anyMatch(one -> one.longestDelay().compareTo(Requests.LATELY) > 0);
     }
 
     private static boolean isAnyDown(TrialJob job, Map<Group, String> groups, Predicate<Allocation> elsewhere) {

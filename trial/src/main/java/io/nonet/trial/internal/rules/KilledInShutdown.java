@@ -3,6 +3,7 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.KILLED_IN_SHUTDOWN;
 import static io.nonet.trial.internal.round.Trait.CHANGES_FILE;
 
+import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Group;
@@ -13,12 +14,15 @@ import java.time.Duration;
 final class KilledInShutdown implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        if (!facts.impact.stopsInstances() || facts.impact.has(CHANGES_FILE) || !report.has(TaskEnded.class)) {
+        if (!facts.impact.stopsInstances()
+                || facts.impact.has(CHANGES_FILE)
+                || facts.lackedAService()
+                || !report.has(TaskEnded.class)) {
             return;
         }
         facts.events
                 .firstFailure()
-                .filter(crash -> facts.killed.contains(crash.task()))
+                .filter(crash -> crash.is(EventType.EXIT) && facts.killed.contains(crash.task()))
                 .ifPresent(crash -> {
                     Duration limit = facts.group.killTimeout(crash.task());
                     String text = "Nomad killed task " + crash.task() + " after its kill_timeout of "

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.rules;
 import static io.nonet.observe.internal.FindingType.RETRY;
 
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.trial.internal.facts.ServiceFacts;
 import io.nonet.trial.internal.round.Kind;
 
@@ -11,7 +12,7 @@ final class Retry implements Rule<ServiceFacts> {
     @Override
     public void check(ServiceFacts service, Report report) {
         boolean retries = service.tolerance.limits.retries();
-        boolean matters = (service.hasFailedTooOften && !hasCrashed(service))
+        boolean matters = (service.hasFailedTooOften && !hasCrashed(service) && !isBehindTraefik(service))
                 || (retries && service.impact.kind() != Kind.OUTAGE);
         int failed = service.failed.size();
         if (matters && failed > 0 && service.failed.stream().allMatch(service.requests::retryHides)) {
@@ -28,5 +29,10 @@ final class Retry implements Rule<ServiceFacts> {
         return service.groups.stream()
                 .map(service.round::events)
                 .anyMatch(events -> events.firstFailure().isPresent() || events.have(EventType.RESTART_SIGNALED));
+    }
+
+    /** Traefik sends far more requests to a stopped instance than Nonet's own clients do, and by default repeats none. */
+    private static boolean isBehindTraefik(ServiceFacts service) {
+        return service.probe.registrations().stream().anyMatch(ServiceBlock::isBehindTraefik);
     }
 }

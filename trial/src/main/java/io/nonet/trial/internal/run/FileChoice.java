@@ -45,8 +45,8 @@ public final class FileChoice {
     List<String> leftOutBy(Collection<Disturbance> chosen) {
         return occasions.entrySet().stream()
                 .filter(one -> !chosen.contains(one.getKey()))
-                .map(one -> "%s, although %s (nonet try --against %1$s)"
-                        .formatted(one.getKey().label(), one.getValue().reason()))
+                .map(one ->
+                        one.getKey().label() + ", although " + one.getValue().reason() + howToTry(one.getKey()))
                 .toList();
     }
 
@@ -59,5 +59,10 @@ public final class FileChoice {
                                         + one.getKey().label() + ", since " + one.getValue()),
                         leftOutBy(added.keySet()).stream().map("by default it does not get "::concat))
                 .toList();
+    }
+
+    /** How the line of a disturbance ends that is left out. */
+    public static String howToTry(Disturbance one) {
+        return " (nonet try --against " + one.label() + ")";
     }
 }

@@ -31,6 +31,7 @@ record Claims(RoundRecord round, JobFacts job, List<Finding> findings) {
         FindingType.DEPENDENCY,
         FindingType.UNHEALTHY,
         FindingType.HANGS,
+        FindingType.RESTART_LOOP,
         FindingType.GIVEN_UP,
         FindingType.NOT_REVERTED,
         FindingType.BAD_RELEASE_ACCEPTED,

@@ -8,6 +8,7 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.Trait;
 import java.util.List;
@@ -82,6 +83,17 @@ class TypicalJobTest {
 
         assertThat(FindingType.RETRY.isIn(result)).isFalse();
         assertThat(result.advice().get(0).lines()).contains("memory = 600");
+    }
+
+    @Test
+    void aTaskInALoopHasNotComeBack() {
+        JobTried result =
+                drain(1).with(Flag.RECOVERY).saw(new Sighting.Looping("g", "t")).verdict();
+
+        assertThat(result.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(result.details().orElseThrow().singles())
+                .map(JobTried.Single::cameBack)
+                .containsExactly(false);
     }
 
     private static ExampleRound drain(int count) {

@@ -1,0 +1,104 @@
+package io.nonet.cli.trial;
+
+import io.nonet.cli.trial.Problem.Occurrence;
+import io.nonet.cli.trial.Problem.Severity;
+import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.observe.internal.FindingType.Gravity;
+import io.nonet.trial.internal.round.Findings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Divides the failures, causes and advice of a failed result among the problems that it shows. Each takes its own from the rest. For one use. */
+final class ResultParts {
+    private static final Set<String> KEEP_DATA = Set.of("volume", "volumes", "hostname", "ephemeral_disk", "args");
+    private static final Set<String> SHORTEN_DOWNTIME = Set.of("count", "restart", "reschedule", "interval");
+    private static final FindingType[] LOSE_DATA = {
+        FindingType.DATA_STAYS,
+        FindingType.UNSAVED_WRITES,
+        FindingType.SPLIT_BRAIN,
+        FindingType.STALE_REPLICA,
+        FindingType.VOLUME_USED_TWICE
+    };
+
+    private final JobTried result;
+    private final List<Finding> failures;
+    private final List<Finding> causes;
+    private final List<Advice> advice;
+    private final List<Occurrence> parts = new ArrayList<>();
+
+    ResultParts(JobTried result) {
+        this.result = result;
+        failures = ofKind(Finding.FAILURE, result);
+        if (failures.isEmpty()) {
+            failures.add(FindingType.NOT_SURVIVED.finding(result.reason()));
+        }
+        failures.sort(Comparator.comparing(FindingType::gravityOf).thenComparing(FindingType.FAILED_REQUESTS::matches));
+        causes = ofKind(Finding.CAUSE, result);
+        causes.removeIf(FindingType.ONLY_INSTANCE::matches);
+        advice = new ArrayList<>(result.advice());
+    }
+
+    List<Occurrence> split() {
+        boolean hasDowntime = FindingType.SINGLE_DOWNTIME.isIn(result);
+        add(Severity.LOSES_DATA, one -> FindingType.gravityOf(one) == Gravity.LOSS, KEEP_DATA, LOSE_DATA);
+        if (hasDowntime && advice.stream().anyMatch(one -> one.stanza().equals("check_restart"))) {
+            boolean onlyHangs =
+                    FindingType.HANGS.isIn(result) && causes.stream().allMatch(FindingType.UNWATCHED_TASK::matches);
+            add(
+                    Severity.SINGLE_HANG,
+                    one -> FindingType.HANGS.matches(one) || (onlyHangs && isDowntime(one)),
+                    Set.of("check_restart"),
+                    FindingType.UNWATCHED_TASK);
+        }
+        if (failures.stream().anyMatch(one -> FindingType.gravityOf(one) == Gravity.LASTING)) {
+            add(Severity.NEVER_RECOVERS, any -> true, Set.of());
+        } else if (causes.isEmpty()) {
+            add(Severity.SINGLE_DOWNTIME, this::isDowntime, SHORTEN_DOWNTIME);
+        } else if (hasDowntime) {
+            // Less downtime of a single instance would only hide the cause.
+            advice.removeIf(one ->
+                    SHORTEN_DOWNTIME.contains(one.stanza()) || one.stanza().equals("update"));
+        }
+        add(Severity.AVOIDABLE_OUTAGE, any -> true, Set.of());
+        return parts;
+    }
+
+    /** The part that takes the last failure also gets all causes and advice that are left. */
+    private void add(Severity severity, Predicate<Finding> which, Set<String> stanzas, FindingType... ownCauses) {
+        List<Finding> own = take(failures, which);
+        if (!own.isEmpty()) {
+            parts.add(new Occurrence(
+                    result,
+                    severity,
+                    own,
+                    take(causes, one -> failures.isEmpty() || Findings.isAny(one, ownCauses)),
+                    take(advice, one -> failures.isEmpty() || stanzas.contains(one.stanza()))));
+        }
+    }
+
+    private boolean isDowntime(Finding failure) {
+        return FindingType.gravityOf(failure) == Gravity.TEMPORARY
+                && result.findings().stream()
+                        .anyMatch(note -> FindingType.SINGLE_DOWNTIME.matches(note)
+                                && note.location().equals(failure.location()));
+    }
+
+    private static List<Finding> ofKind(String kind, JobTried result) {
+        return result.findings().stream()
+                .filter(one -> one.kind().equals(kind))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static <T> List<T> take(List<T> all, Predicate<T> which) {
+        List<T> taken = all.stream().filter(which).toList();
+        all.removeAll(taken);
+        return taken;
+    }
+}
