@@ -11,12 +11,12 @@ final class NextCommand {
 
     /** @param command that of the trial */
     static List<String> lines(List<JobTried> tried, List<Problem> problems, String command) {
-        boolean hasEmptyVolume = tried.stream()
-                .anyMatch(one -> FindingType.UNUSED_VOLUME.isIn(one) || FindingType.EMPTY_VOLUME.isIn(one));
-        if (hasEmptyVolume) {
+        if (hasDoubtfulVolume(tried, problems)) {
+            boolean hasDowntime = tried.stream().anyMatch(FindingType.SINGLE_DOWNTIME::isIn);
+            String records = " --records 'PUT /PATH/{n} hello -> GET /PATH/{n}'";
             return next(
                     "test its data with two requests of its API, which write and read record {n}, such as",
-                    command + " --records 'PUT /PATH/{n} hello -> GET /PATH/{n}'");
+                    command + records + (hasDowntime ? " --recovery" : ""));
         } else if (problems.isEmpty()) {
             return List.of();
         } else if (problems.get(0).severity() == Problem.Severity.SINGLE_DOWNTIME) {
@@ -27,6 +27,14 @@ final class NextCommand {
             return next("let Nonet try the changes, and print those that help as a diff", command + " --fix");
         }
         return next("see the timeline and the logs", "./nonet report --open");
+    }
+
+    /** Whether an empty volume is the worst that is known. */
+    private static boolean hasDoubtfulVolume(List<JobTried> tried, List<Problem> problems) {
+        if (problems.isEmpty() || problems.get(0).isInherent()) {
+            return tried.stream().anyMatch(FindingType.EMPTY_VOLUME::isIn);
+        }
+        return problems.get(0).worst().failures().stream().allMatch(FindingType.UNUSED_VOLUME::matches);
     }
 
     private static List<String> next(String purpose, String command) {

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocations;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.SmallTopology;
+import io.nonet.scenarios.workload.JobFile;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,5 +71,21 @@ class RealStateIT {
         assertThat(allocations.logs(allocations.list().get(0).id(), "proxy", Allocations.Output.STDOUT))
                 .contains("SMEMBERS")
                 .doesNotContain("SADD");
+    }
+
+    @Test
+    void anIdleProgramRecoversOnlyIfItsFolderIsOnItsVolume(Cluster cluster) {
+        JobFile job = RealServers.job("idle-files");
+
+        TrialResult result =
+                Trial.of(job).withRecovery().against(Disturbance.ROLLING_UPDATE).run(cluster);
+
+        assertThat(RealServers.failures(result)).as(result.reason()).containsExactly("unused-volume");
+        assertThat(result.reason()).contains("/var/lib/files/public");
+        RealServers.again(cluster, RealServers.changed(job, "\"/data\"", "\"/var/lib/files\""))
+                .withRecovery()
+                .against(Disturbance.ROLLING_UPDATE)
+                .run(cluster)
+                .requireSurvived();
     }
 }

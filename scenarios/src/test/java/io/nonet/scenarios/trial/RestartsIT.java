@@ -72,6 +72,20 @@ class RestartsIT {
         assertThat(result.findings("no-artifact")).hasSize(1);
     }
 
+    @Test
+    void instancesAreStoppedWhenTheirClientsReconnectUnlessTheFileSaysOtherwise(Cluster cluster) {
+        JobFile job = sound("group-consul-service-host");
+
+        TrialResult result =
+                Trial.of(job).against(Disturbance.DISCONNECTED_CLIENTS).run(cluster);
+
+        assertThat(result.findings("stopped-on-reconnect")).as(result.reason()).hasSize(1);
+        RealServers.again(cluster, RealServers.following(job, RealServers.advice(result, "max_client_disconnect")))
+                .against(Disturbance.DISCONNECTED_CLIENTS)
+                .run(cluster)
+                .requireSurvived();
+    }
+
     private static JobFile sound(String form) {
         return new MistakenJob(Mistake.NO_CHECK_RESTART, form).file();
     }
