@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Turns the results of disturbances into problems: splits each by what has failed, and merges the parts with the same explanation. */
@@ -27,9 +28,14 @@ final class Problems {
 
     /** The worst first. */
     static List<Problem> of(List<JobTried> tried) {
+        return of(tried, (result, failure) -> true);
+    }
+
+    /** The same for some of the failures. */
+    static List<Problem> of(List<JobTried> tried, BiPredicate<JobTried, Finding> counts) {
         List<Occurrence> all = tried.stream()
                 .filter(one -> one.verdict() == Verdict.FAILED)
-                .flatMap(one -> new ResultParts(one).split().stream())
+                .flatMap(one -> new ResultParts(one, failure -> counts.test(one, failure)).split().stream())
                 .sorted(WORST_FIRST)
                 .toList();
         List<List<Occurrence>> problems = new ArrayList<>();

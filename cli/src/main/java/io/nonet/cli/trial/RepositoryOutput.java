@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
-import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.findings.JobResults;
@@ -14,19 +14,16 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
-import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param file the name of that file
  */
-record RepositoryOutput(RepositoryReport report, JobResults results, String file) {
+record RepositoryOutput(RepositoryReport report, JobResults results, String file, boolean isVerbose) {
 
     private static final Path HERE = Path.of("").toAbsolutePath();
 
@@ -68,37 +65,33 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             return List.of();
         }
         List<String> lines = new ArrayList<>(List.of("", "Job " + VisibleText.of(job.name()) + ": " + job.result()));
-        // Findings of one disturbance have the same causes.
-        Set<String> told = new HashSet<>();
+        List<JobTried> tried = results.trialOf(job.name())
+                .map(trial -> trial.result().disturbances())
+                .orElse(List.of());
+        List<Problem> problems = Problems.of(tried, (result, failure) -> shown.stream()
+                .anyMatch(one -> one.step().equals(result.disturbance())
+                        && one.id().equals(failure.id())
+                        && one.text().contains(failure.text())));
+        if (!problems.isEmpty()) {
+            SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text)));
+            lines.addAll(new ProblemText(tried, name -> shown(job, name), isVerbose).lines(problems));
+        }
         for (JobFinding finding : shown) {
-            lines.add("  " + VisibleText.of(shown(finding.place())) + ": " + finding.title());
-            List<String> text =
-                    finding.text().lines().filter(line -> !line.isBlank()).toList();
-            for (int i = 0; i < text.size(); i++) {
-                if (told.add(text.get(i)) || i == 0 || !finding.isOfDisturbance()) {
-                    lines.addAll(Paragraphs.wrap(text.get(i), 4));
-                }
-            }
-            if (finding.kind() == Kind.FAILURE
-                    && finding.isOfDisturbance()
-                    && finding.advice().isEmpty()
-                    && told.add(finding.id())) {
-                FindingType.of(finding.id())
-                        .flatMap(FindingType::specificRemedy)
-                        .ifPresent(remedy -> lines.addAll(Paragraphs.wrap("What to do: " + remedy, 4)));
+            if (problems.isEmpty() || finding.kind() != Kind.FAILURE || !finding.isOfDisturbance()) {
+                lines.add("  " + shown(finding.place().file()) + ":"
+                        + finding.place().line() + ": " + finding.title());
+                finding.text()
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .forEach(line -> lines.addAll(Paragraphs.wrap(line, 4)));
             }
         }
-        for (Advice change :
-                shown.stream().flatMap(one -> one.advice().stream()).distinct().toList()) {
-            lines.add("");
-            lines.addAll(Paragraphs.wrap("Change " + change.stanza() + ": " + change.why()));
-            change.lines().lines().forEach(line -> lines.add("    " + line));
-        }
-        if (results.trialOf(job.name()).stream()
-                .flatMap(trial -> trial.result().disturbances().stream())
-                .anyMatch(FindingType.SINGLE_DOWNTIME::isIn)) {
+        if (problems.stream().anyMatch(Problem::isInherent)) {
             lines.addAll(List.of(
                     "", "  To accept the downtime of a single instance, add under this job:", "    recovery: true"));
+            if (problems.get(0).isInherent()) {
+                return lines;
+            }
         }
         List<String> entries = toAccept(shown);
         if (!entries.isEmpty()) {
@@ -108,8 +101,17 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
         return lines;
     }
 
-    private String shown(Place place) {
-        return HERE.relativize(results.root().resolve(place.file())) + ":" + place.line();
+    private String shown(String path) {
+        return VisibleText.of(HERE.relativize(results.root().resolve(path)).toString());
+    }
+
+    /** @param name as a trial knows the file */
+    private String shown(JobReport job, String name) {
+        return job.files().stream()
+                .filter(path -> results.root().resolve(path).endsWith(name))
+                .findFirst()
+                .map(this::shown)
+                .orElse(name);
     }
 
     /** Entries that accept these findings, and as few others as can be. Each leaves its reason to the user. */

@@ -33,12 +33,14 @@ final class ResultParts {
     private final List<Advice> advice;
     private final List<Occurrence> parts = new ArrayList<>();
 
-    ResultParts(JobTried result) {
+    /** @param counts whether a failure is one to tell */
+    ResultParts(JobTried result, Predicate<Finding> counts) {
         this.result = result;
         failures = ofKind(Finding.FAILURE, result);
         if (failures.isEmpty()) {
             failures.add(FindingType.NOT_SURVIVED.finding(result.reason()));
         }
+        failures.removeIf(counts.negate());
         failures.sort(Comparator.comparing(FindingType::gravityOf).thenComparing(FindingType.FAILED_REQUESTS::matches));
         causes = ofKind(Finding.CAUSE, result);
         causes.removeIf(FindingType.ONLY_INSTANCE::matches);

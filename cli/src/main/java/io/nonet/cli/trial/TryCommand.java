@@ -284,7 +284,7 @@ public final class TryCommand extends CliCommand {
         RepositoryReport report = results.report();
         Optional<Path> page = dryRun || report.jobs().isEmpty() ? Optional.empty() : Pages.ofJobs(list.host(), report);
         RepositoryOutput output =
-                new RepositoryOutput(report, results, list.file().name());
+                new RepositoryOutput(report, results, list.file().name(), verbose);
         if (json) {
             terminal.print(output.json(page).toPrettyString());
         } else {

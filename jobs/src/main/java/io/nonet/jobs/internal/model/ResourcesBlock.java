@@ -15,6 +15,8 @@ public record ResourcesBlock(
         int cores,
         boolean hasDevices,
         List<PortBlock> ports) {
+    public static final int DEFAULT_MEGABYTES = 300;
+
     public ResourcesBlock {
         ports = List.copyOf(ports);
     }

@@ -85,9 +85,10 @@ public final class RestartAdvice {
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
                 .plus(TO_START);
-        long limit = service.task().isPresent()
-                ? USUAL_LIMIT
-                : Math.max(USUAL_LIMIT, restart.dividedBy(check.interval()) + 2);
+        // A single instance is also advised to check more often, and the limit must fit that.
+        boolean isShortened = group.count() == 1 && service.task().isEmpty() && ServiceAdvice.mayRunMoreOften(check);
+        Duration interval = isShortened ? ServiceAdvice.SHORT_INTERVAL : check.interval();
+        long limit = service.task().isPresent() ? USUAL_LIMIT : Math.max(USUAL_LIMIT, restart.dividedBy(interval) + 2);
         return ServiceAdvice.inService(
                 group,
                 service,
@@ -95,7 +96,8 @@ public final class RestartAdvice {
                 "Let Nomad restart a task whose check keeps failing. If its start takes more than "
                         + TO_START.toSeconds() + " s, raise the grace"
                         + (service.task().isPresent() ? "." : " and the limit."),
-                ServiceAdvice.block(
-                        "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
+                (isShortened ? ServiceAdvice.withShortInterval(check) + "\n" : "")
+                        + ServiceAdvice.block(
+                                "check_restart", "limit = " + limit + "\ngrace = \"" + TO_START.toSeconds() + "s\""));
     }
 }

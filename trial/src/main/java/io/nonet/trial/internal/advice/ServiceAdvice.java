@@ -16,6 +16,8 @@ import java.util.Optional;
 
 /** What to add to the services of a group, and the blocks around any advice. */
 public final class ServiceAdvice {
+    static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
+
     private ServiceAdvice() {}
 
     /**
@@ -77,11 +79,21 @@ public final class ServiceAdvice {
         return at(service.origin(), group, stanza, why, around(service, block));
     }
 
-    public static Advice interval(Group group, ServiceBlock service, CheckBlock check, Duration interval) {
+    /** A {@code check_restart} counts checks, so more of them would make it restart a task that is only starting. */
+    public static boolean mayRunMoreOften(CheckBlock check) {
+        return check.interval().compareTo(SHORT_INTERVAL.multipliedBy(2)) > 0
+                && check.timeToRestart().isEmpty();
+    }
+
+    static String withShortInterval(CheckBlock check) {
+        return block(
+                "check", "type     = \"%s\"\ninterval = \"%ds\"".formatted(check.type(), SHORT_INTERVAL.toSeconds()));
+    }
+
+    public static Advice interval(Group group, ServiceBlock service, CheckBlock check) {
         String why = "Check more often. Callers find a new instance only when its check has passed, up to "
                 + Phrases.seconds(check.interval()) + " after it is ready.";
-        String lines = "service {\n  name = \"%s\"\n  check {\n    type     = \"%s\"\n    interval = \"%ds\"\n  }\n}"
-                .formatted(service.name(), check.type(), interval.toSeconds());
+        String lines = block("service", "name = \"" + service.name() + "\"\n" + withShortInterval(check));
         return at(check.origin(), group, "interval", why, around(service, lines));
     }
 

@@ -117,6 +117,9 @@ public final class Comeback {
             if (late) {
                 missing.apply(job)
                         .ifPresent(lack -> notes.waitedInVain(job, new StillLacking(away.name(), limit, lack)));
+                if (job.keepsFailing()) {
+                    notes.givesUp();
+                }
             }
         }
     }

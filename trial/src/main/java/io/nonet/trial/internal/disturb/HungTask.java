@@ -110,7 +110,12 @@ final class HungTask implements Disturber {
                 return;
             }
             stage.notes.tookEffect("all processes of " + tasks.get(0).description() + " got SIGSTOP and were frozen");
+            // The check of an only instance decides nothing unless it restarts that.
+            boolean isKnown = stage.jobs.groups().size() == 1
+                    && group.count() == 1
+                    && group.services().stream().noneMatch(HungTask::isWatched);
             Duration toNotice = group.checks().stream()
+                    .filter(check -> !isKnown)
                     .map(check -> check.timeToCritical().plus(check.cycle()))
                     .reduce(stage.limits.oneLostRequest(), BinaryOperator.maxBy(Comparator.naturalOrder()));
             boolean wasNoticed = stage.waits

@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.fix;
 
 import io.nonet.observe.Observation.JobTried.Advice;
+import io.nonet.observe.internal.AdviceCheck;
 import java.util.Set;
 
 /**
@@ -29,10 +30,6 @@ public record Change(int file, Advice advice, Set<String> disturbances) {
 
     /** Whether the two differ at most in their numbers, so that one would overwrite the other. */
     boolean competesWith(Change other) {
-        return file == other.file && withoutNumbers().equals(other.withoutNumbers());
-    }
-
-    private String withoutNumbers() {
-        return advice.lines().replaceAll("(?<== \"?)\\d+", "");
+        return file == other.file && AdviceCheck.differOnlyInValues(advice, other.advice);
     }
 }

@@ -36,6 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One job of a trial on one cluster. Its methods ask Nomad and Consul, and throw a {@link ClientException} if these do not answer. */
 public final class TrialJob {
@@ -255,23 +257,46 @@ public final class TrialJob {
         return reasons;
     }
 
-    /** Whether an allocation has failed that Nomad will never replace, since its group turns rescheduling off. */
+    /** Whether an allocation has failed that Nomad will never replace, as after a failed deployment, or without attempts to reschedule. */
     boolean isGivenUp() {
-        List<Allocation> all = running.allocations();
+        // Its allocations and Nomad's plans are read one after the other, so only a second look rules out a change
+        // between them.
         return !isSystem()
                 && !isBatch()
-                && groups.stream().anyMatch(group -> {
-                    return group.block().reschedule().isOff()
-                            && all.stream()
-                                            .filter(group::has)
-                                            .filter(TrialJob::isPlaced)
-                                            .count()
-                                    < group.count()
-                            && all.stream()
-                                    .anyMatch(one -> group.has(one)
-                                            && one.clientStatus().equals("failed")
-                                            && one.desiredStatus().equals("run"));
-                });
+                && IntStream.range(0, 2).allMatch(look -> groups.stream().anyMatch(abandonedIn(running.allocations())));
+    }
+
+    private Predicate<Group> abandonedIn(List<Allocation> all) {
+        return group ->
+                all.stream().filter(group::has).filter(TrialJob::isPlaced).count() < group.count()
+                        && all.stream()
+                                .filter(group::has)
+                                .anyMatch(one -> hasFailed(one)
+                                        && one.desiredStatus().equals("run")
+                                        && one.nextAllocation().isEmpty())
+                        && (group.block().reschedule().isOff() || !hasPlans());
+    }
+
+    private boolean hasPlans() {
+        var history = running.nomad().jobs().history(running.id());
+        return history.evaluations().stream()
+                        .anyMatch(one -> Set.of("pending", "blocked").contains(one.status()))
+                || history.deployments().stream().anyMatch(one -> !Set.of("successful", "failed", "cancelled")
+                        .contains(one.status()));
+    }
+
+    /** Whether the last three allocations of an instance have failed. By default Nomad then waits for two minutes. */
+    public boolean keepsFailing() {
+        return running.allocations().stream()
+                .sorted(Comparator.comparingLong(Allocation::createIndex).reversed())
+                .collect(Collectors.groupingBy(Allocation::name))
+                .values()
+                .stream()
+                .anyMatch(lives -> lives.stream().takeWhile(TrialJob::hasFailed).count() >= 3);
+    }
+
+    private static boolean hasFailed(Allocation allocation) {
+        return allocation.clientStatus().equals("failed");
     }
 
     /** Whether an allocation should run, and does or is about to. */

@@ -36,16 +36,25 @@ final class Hang implements Rule<SightingFacts> {
             String text = seen.task() + " " + hung + ", and Nomad did not restart it. It hangs until an operator acts";
             report.add(HANGS, group.origin(), text);
             report.add(UNWATCHED_TASK, group.origin(), why(group, seen));
-            if (seen.wasNoticed()) {
+            if (seen.wasNoticed() || endedBeforeItsChecks(group, seen)) {
                 RestartAdvice.checkRestart(group).forEach(report::advise);
             }
         }
+    }
+
+    private static boolean endedBeforeItsChecks(Group group, Hung seen) {
+        return group.checks().stream().allMatch(check -> check.timeToRestart().isEmpty())
+                && group.checks().stream()
+                        .anyMatch(check -> !check.type().equals("tcp")
+                                && check.timeToCritical().plus(check.cycle()).compareTo(seen.time()) > 0);
     }
 
     private static String why(Group group, Hung seen) {
         if (group.checks().isEmpty()) {
             return "No service of " + group
                     + " has a check, so a task that hangs stays listed, and nothing restarts it.";
+        } else if (!seen.wasNoticed() && endedBeforeItsChecks(group, seen)) {
+            return "No check of " + group + " has a check_restart, and only that restarts a task that hangs.";
         } else if (!seen.wasNoticed()) {
             return "The checks of " + group
                     + " passed while its task hung, so callers were still sent there. A check of the type tcp does that, since the kernel takes the connection.";

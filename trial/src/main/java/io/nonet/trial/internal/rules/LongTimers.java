@@ -11,7 +11,6 @@ import java.time.Duration;
 /** Advises what shortens the outage of a single instance. Nothing does while it depends on its client. */
 final class LongTimers implements Rule<Downtime> {
     private static final Duration WORTH_A_CHANGE = Duration.ofMillis(2500);
-    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
 
     /** Nomad refuses a shorter delay. */
     private static final Duration SHORTEST_RESCHEDULE = Duration.ofSeconds(5);
@@ -43,8 +42,8 @@ final class LongTimers implements Rule<Downtime> {
         }
         if (isLong(downtime.time(Downtime.Part.STARTING)) && !facts.lackedAService()) {
             group.services().forEach(service -> service.checks().stream()
-                    .filter(check -> check.interval().compareTo(SHORT_INTERVAL.multipliedBy(2)) > 0)
-                    .forEach(check -> report.advise(ServiceAdvice.interval(group, service, check, SHORT_INTERVAL))));
+                    .filter(ServiceAdvice::mayRunMoreOften)
+                    .forEach(check -> report.advise(ServiceAdvice.interval(group, service, check))));
         }
     }
 

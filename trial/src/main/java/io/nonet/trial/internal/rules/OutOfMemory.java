@@ -1,13 +1,13 @@
 package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.TaskFacts;
 
 /** The kernel has killed a task. */
 final class OutOfMemory implements Rule<TaskFacts> {
-    private static final int DEFAULT_MEGABYTES = 300;
 
     @Override
     public void check(TaskFacts tasks, Report report) {
@@ -15,7 +15,7 @@ final class OutOfMemory implements Rule<TaskFacts> {
             String text = "The kernel killed " + one.subject() + " for lack of memory. Raise its memory.";
             report.add(FindingType.OUT_OF_MEMORY, tasks.origin(one), text);
             tasks.group().task(one.task()).ifPresent(task -> {
-                int megabytes = task.resources().megabytes().orElse(DEFAULT_MEGABYTES);
+                int megabytes = task.resources().megabytes().orElse(ResourcesBlock.DEFAULT_MEGABYTES);
                 String why = megabytes + " MB were not enough. Double that, unless the program leaks memory.";
                 String lines = ServiceAdvice.block("resources", "memory = " + 2 * megabytes);
                 report.advise(tasks.group(), "memory", why, ServiceAdvice.inTask(task.name(), lines));

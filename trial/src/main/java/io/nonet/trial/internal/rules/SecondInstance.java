@@ -23,8 +23,8 @@ final class SecondInstance implements Rule.OfSettings<Symptoms> {
     }
 
     static Advice advice(Group group) {
-        String why = "The service was down together with its only instance. Nonet saw it keep no data: if it keeps none"
-                + " in memory either, and may run twice, run two. Else say with --max-outage how long it may be down.";
+        String why =
+                "Run two instances, if they may work side by side and keep no state in memory. Nonet saw none on disk.";
         return ServiceAdvice.inGroup(group, "count", why, "count = 2");
     }
 }

@@ -7,7 +7,9 @@ import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.facts.GroupData;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** If recovery is the goal, a single instance does not pass while there are signs that it loses data. */
@@ -21,15 +23,19 @@ final class UnprovenRecovery implements Rule<GroupFacts> {
                 || facts.round.checkPassed()
                 || facts.job.substitutes().standIns()
                 || !data.mayHaveState()
-                || data.isKept().isPresent()) {
+                || data.isKept().equals(Optional.of(false))
+                || data.written.stream().anyMatch(Traffic::hasAllRecords)) {
             return;
         }
-        List<String> paths = Stream.of(
-                        data.emptyVolumes.stream().flatMap(one -> one.paths().stream()),
+        Stream<String> signs = Stream.of(
                         data.unnamedVolumes.stream(),
                         data.atStop.stream(),
                         data.files.paths(Fate.MAYBE_LEFT_BEHIND).stream())
-                .flatMap(some -> some)
+                .flatMap(some -> some);
+        // What one task has kept says nothing of the volume of another.
+        List<String> paths = Stream.concat(
+                        data.emptyVolumes.stream().flatMap(one -> one.paths().stream()),
+                        data.isKept().isPresent() ? Stream.empty() : signs)
                 .toList();
         if (!paths.isEmpty()) {
             report.add(

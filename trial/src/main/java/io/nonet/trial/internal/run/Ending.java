@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.AdviceCheck;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.Substitutes;
@@ -28,6 +29,7 @@ public record Ending(Verdict verdict, String reason, FindingType type) {
 
     /** The result of a trial that has ended so, after these results of disturbances. */
     public TrialResult result(List<JobTried> tried, List<String> warnings) {
-        return new TrialResult(verdict, reason, tried, warnings, Substitutes.NONE, List.of(type.finding(reason)));
+        return new TrialResult(
+                verdict, reason, AdviceCheck.apply(tried), warnings, Substitutes.NONE, List.of(type.finding(reason)));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The disturbances that job files call for, besides those that every job must expect. */
@@ -53,10 +54,13 @@ public final class FileChoice {
     /** What a trial would run by default and what it would leave out, in notes of a dry run. */
     public List<String> notes() {
         Map<Disturbance, String> added = defaults(Limits.DEFAULT);
+        Set<Disturbance> withRecovery = defaults(Limits.DEFAULT.withRecovery()).keySet();
         return Stream.concat(
                         added.entrySet().stream()
                                 .map(one -> "by default it also gets "
-                                        + one.getKey().label() + ", since " + one.getValue()),
+                                        + one.getKey().label()
+                                        + (withRecovery.contains(one.getKey()) ? "" : " (not with --recovery)")
+                                        + ", since " + one.getValue()),
                         leftOutBy(added.keySet()).stream().map("by default it does not get "::concat))
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.AdviceCheck;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
@@ -30,7 +31,7 @@ final class Results {
             Substitutes substitutes) {
         List<String> order =
                 Arrays.stream(Disturbance.values()).map(Disturbance::label).toList();
-        List<JobTried> sorted = results.stream()
+        List<JobTried> sorted = AdviceCheck.apply(results).stream()
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.disturbance())))
                 .toList();
         Ending overall = overall(sorted, endings, notDone.isEmpty());

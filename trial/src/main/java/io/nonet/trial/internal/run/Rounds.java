@@ -83,11 +83,7 @@ final class Rounds {
                 if (Disturber.of(round).needsShortTimers()) {
                     areBack = timers.apply(jobs, areBack);
                 }
-                if (round.size() == 1) {
-                    runAlone(next.get());
-                } else {
-                    runTogether(round);
-                }
+                run(round);
             }
         } finally {
             CleanUp.run(story, "restore the clients' timers", timers::close);
@@ -135,8 +131,12 @@ final class Rounds {
         return played;
     }
 
-    private void runAlone(Disturbance disturbance) {
-        runAlone(disturbance, MOST_REPEATS);
+    private void run(List<Disturbance> round) {
+        if (round.size() == 1) {
+            runAlone(round.get(0), MOST_REPEATS);
+        } else {
+            runTogether(round);
+        }
     }
 
     /** A round that shows nothing is repeated if Nonet's own connection to the cluster was interrupted in it. */
@@ -183,7 +183,12 @@ final class Rounds {
     private void runTogether(List<Disturbance> disturbances) {
         List<String> reasons = new ArrayList<>();
         Consumer<Ending> inVain = ending -> reasons.add("the shared round shows nothing: " + ending.reason());
-        Optional<Played> played = prepare(disturbances, inVain).flatMap(round -> play(round, inVain));
+        Optional<Round> round =
+                prepare(disturbances, ending -> disturbances.forEach(one -> log.addInVain(jobs, one, ending)));
+        if (round.isEmpty()) {
+            return;
+        }
+        Optional<Played> played = play(round.get(), inVain);
         played.flatMap(shared -> Recovery.whatTouched(shared.record()))
                 .ifPresent(words -> reasons.add("in the shared round " + words));
         if (reasons.isEmpty()) {
@@ -191,15 +196,12 @@ final class Rounds {
             return;
         }
         String why = cluster.timeline().redaction().apply(reasons.get(0));
-        story.step("repeat each by itself, since " + why, () -> {});
+        story.step("repeat them apart, since " + why, () -> {});
         disturbances.forEach(one -> place.passesOver(
                 one,
-                "will be repeated by itself, since "
+                "will be repeated, since "
                         + Phrases.shortened(why.lines().findFirst().orElse(""), LONGEST_REASON)));
-        for (Disturbance one : disturbances) {
-            place.begins(List.of(one));
-            runAlone(one);
-        }
+        repeatApart(disturbances);
         played.stream()
                 .flatMap(shared -> shared.verdicts().stream())
                 .filter(shared -> shared.verdict() == Verdict.FAILED
@@ -207,6 +209,20 @@ final class Rounds {
                 .forEach(shared -> story.warn("Job "
                         + shared.details().orElseThrow().job() + " survived each of "
                         + shared.disturbance().replace(",", ", ") + ", but not all at once: " + shared.reason()));
+    }
+
+    /** Once one has explained the shared round, the others share theirs again. */
+    private void repeatApart(List<Disturbance> disturbances) {
+        List<Disturbance> first = disturbances.subList(0, 1);
+        List<Disturbance> others = disturbances.subList(1, disturbances.size());
+        place.begins(first);
+        run(first);
+        if (others.size() > 1 && log.isSurvived(first.get(0))) {
+            repeatApart(others);
+        } else {
+            place.begins(others);
+            run(others);
+        }
     }
 
     private Round round(List<Disturbance> disturbances, Disturber disturber) {

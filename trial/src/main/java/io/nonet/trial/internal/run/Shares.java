@@ -2,6 +2,7 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ResourcesBlock;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.scenarios.trial.Disturbance;
@@ -39,9 +40,6 @@ public final class Shares {
     private static final long CALM = Requests.LATELY.toSeconds();
 
     private static final long NODE_MEGABYTES = 100;
-
-    /** Nomad's default. */
-    private static final int TASK_MEGABYTES = 300;
 
     private final Topology topology;
     private final List<Group> groups;
@@ -81,7 +79,7 @@ public final class Shares {
     public int clustersFor(EngineCapacity host) {
         int clients = topology.nomadClients().size();
         long megabytes = NODE_MEGABYTES * topology.nodes().size()
-                + ofAllTasks(task -> task.resources().megabytes().orElse(TASK_MEGABYTES));
+                + ofAllTasks(task -> task.resources().megabytes().orElse(ResourcesBlock.DEFAULT_MEGABYTES));
         double toStart = (clients * PER_CLIENT + ofAllTasks(task -> 1) * PER_TASK) / host.processors();
         // A cluster under requests keeps half a processor busy. A quarter of the processors and of the memory stays
         // free.
@@ -145,7 +143,17 @@ public final class Shares {
 
     /** With the default timers of Consul and Nomad. */
     private long secondsOf(Impact impact) {
-        long toSettle = hasSingle() ? Requests.LATELY.toSeconds() : 0;
+        // Callers find a single instance again only at its next check.
+        long toSettle = groups.stream()
+                .filter(group -> group.count() == 1)
+                .flatMap(group -> group.checks().stream())
+                .mapToLong(check -> check.interval().toSeconds() * 2 / 3)
+                .reduce(hasSingle() ? CALM : 0, Math::max);
+        if (impact.has(Trait.FREEZES_TASK)
+                && groups.stream().flatMap(group -> group.checks().stream()).allMatch(check -> check.timeToRestart()
+                        .isEmpty())) {
+            return 10 + CALM;
+        }
         long update =
                 Math.max(1, groups.stream().mapToLong(Shares::secondsOfUpdate).sum());
         if (impact.has(Trait.BREAKS_RELEASE)) {
