@@ -8,6 +8,7 @@
 hashicorp_url=${NONET_HASHICORP_URL:-https://releases.hashicorp.com}
 toxiproxy_url=${NONET_TOXIPROXY_URL:-https://github.com/Shopify/toxiproxy/releases/download}
 fabio_url=${NONET_FABIO_URL:-https://github.com/fabiolb/fabio/releases/download}
+cni_url=${NONET_CNI_URL:-https://github.com/containernetworking/plugins/releases/download}
 
 strip="-s -w"
 consul() { # VERSION MODULE
@@ -34,6 +35,19 @@ toxiproxy() { # server or cli
 fabio() {
     program usr/local/bin/fabio "$FABIO_VERSION" fabio_release \
         fabio github.com/fabiolb/fabio 0 -ldflags "$strip -X main.version=$FABIO_VERSION"
+}
+# Those of a bridge network, in place of Debian's. Nomad repairs such a network after a reboot only with version 1.3.0 or newer.
+cni_plugins() {
+    local plugin module=github.com/containernetworking/plugins
+    if ! command -v go >/dev/null && ! compgen -G "$cache/programs/portmap-$CNI_VERSION-$architecture-*" >/dev/null \
+        && ! { [ "$official" = yes ] && cni_release bridge "$CNI_VERSION"; }; then
+        echo "image: warning: keeping Debian's old CNI plugins. NONET_CNI_URL names a mirror of the newer ones" >&2
+        return
+    fi
+    for plugin in main/bridge main/loopback ipam/host-local meta/firewall meta/portmap; do
+        program "usr/lib/cni/${plugin#*/}" "$CNI_VERSION" cni_release cni "$module/plugins/$plugin" 0 \
+            -ldflags "$strip -X $module/pkg/utils/buildversion.BuildVersion=v$CNI_VERSION"
+    done
 }
 
 # program FILE VERSION RELEASE MODULE PACKAGE CGO FLAGS…: adds a program to the image's files. Takes it from the cache if it is
@@ -71,11 +85,16 @@ hashicorp() { # NAME VERSION
     fi || { refusal="$archive cannot be unpacked" && say "$refusal" && return 1; }
 }
 toxiproxy_release() { # NAME VERSION
-    local binary=v$2/$1-linux-$architecture sums=publishers/toxiproxy.sha256
-    grep -q " $binary\$" $sums || { refusal="images/$sums has no checksum of $binary" && say "$refusal" && return 1; }
-    get "$toxiproxy_url/$binary" || return 1
-    require_checksum "$toxiproxy_url/$binary" $sums "$binary"
-    mv "$work/${binary##*/}" "$work/$1"
+    local binary=$1-linux-$architecture
+    pinned_download "$toxiproxy_url" "v$2/$binary" publishers/toxiproxy.sha256 && mv "$work/$binary" "$work/$1"
+}
+cni_release() { # NAME VERSION
+    local archive=cni-plugins-linux-$architecture-v$2.tgz
+    if [ ! -d "$work/cni" ]; then
+        pinned_download "$cni_url" "v$2/$archive" publishers/cni.sha256 || return 1
+        mkdir "$work/cni" && tar -xzf "$work/$archive" -C "$work/cni" || return 1
+    fi
+    cp "$work/cni/$1" "$work/$1"
 }
 # Fabio signs its lists, too. But its build of 1.6.3 does not say with which key, and an earlier release was signed with an
 # unpublished one (Fabio's issue 608). Require the signature only after seeing that it is valid.
@@ -99,6 +118,13 @@ from_conda_forge() {
     say "taking it from conda-forge"
     MAMBA_REGISTER_ENVS=false with_progress "downloading $1" 0 micromamba create --yes --quiet --prefix "$work/conda-$1" --no-deps \
         --override-channels --channel conda-forge --platform "linux-${subdir/arm64/aarch64}" "$2" && cp "$work/conda-$1/bin/$1" "$work/$1"
+}
+
+# pinned_download SITE FILE SUMS: downloads FILE, and exits unless it has the checksum in our own list SUMS.
+pinned_download() {
+    grep -q " $2\$" "$3" || { refusal="images/$3 has no checksum of $2" && say "$refusal" && return 1; }
+    get "$1/$2" || return 1
+    require_checksum "$1/$2" "$3" "$2"
 }
 
 # download FOLDER FILE SUMS: downloads FILE from a publisher's site. Exits if its checksum differs from the one in the list
@@ -177,7 +203,7 @@ compile() { # NAME VERSION MODULE PACKAGE CGO FLAGS…
             && steps=$(awk 'END { print NR }' "$work/stale") \
             && with_progress "compiling $name" "$steps" go_in_module build -v "${flags[@]}" -o "$work/$name" "$package"
     } || missing "$name $version cannot be built" \
-        "see Go's messages above. If it cannot download a module, set GOPROXY to a proxy that has it; or set NONET_HASHICORP_URL, NONET_TOXIPROXY_URL and NONET_FABIO_URL to mirrors of the releases"
+        "see Go's messages above. If it cannot download a module, set GOPROXY to a proxy that has it; or set NONET_HASHICORP_URL, NONET_TOXIPROXY_URL, NONET_FABIO_URL and NONET_CNI_URL to mirrors of the releases"
     compiled=$(go version -m "$work/$name" | awk '$1 == "mod" { print $3 }')
     [ "$compiled" = "v$version" ] \
         || missing "versions.env says $name $version, go/$module/go.mod builds $compiled" "make both say the same"

@@ -81,7 +81,7 @@ class ImageBuildScriptTest {
                 scripts.copy(Path.of("..").relativize(file).toString());
             }
         }
-        for (String program : List.of("curl", "unzip", "shasum", "tar")) {
+        for (String program : List.of("curl", "unzip", "shasum", "tar", "gzip")) {
             scripts.real(program);
         }
         scripts.standIn("docker", DOCKER);
@@ -98,6 +98,13 @@ class ImageBuildScriptTest {
         }
         scripts.script("images/publishers/toxiproxy.sha256", pinned.toString());
         site.publish("/v1.6.3/", "fabio-1.6.3-linux_riscv64", "fabio-1.6.3.sha256", new byte[] {3});
+        String pack =
+                "cd \"$(mktemp -d)\" && echo x | tee bridge firewall host-local loopback >portmap && tar -czf - . && rm -r \"$PWD\"";
+        byte[] plugins =
+                new ProcessBuilder("sh", "-c", pack).start().getInputStream().readAllBytes();
+        String archive = "v1.6.2/cni-plugins-linux-riscv64-v1.6.2.tgz";
+        site.replace("/" + archive, plugins);
+        scripts.script("images/publishers/cni.sha256", ReleaseSite.sha256(plugins) + "  " + archive + "\n");
     }
 
     @AfterEach
@@ -112,11 +119,12 @@ class ImageBuildScriptTest {
                 .contains(
                         "./binaries/opt/consul/1.14.3/consul",
                         "./binaries/opt/nomad/1.6.3/nomad",
+                        "./binaries/usr/lib/cni/bridge",
                         "./binaries/usr/local/bin/consul-template",
                         "./binaries/usr/local/bin/fabio",
                         "./binaries/usr/local/bin/toxiproxy-cli",
                         "./binaries/usr/local/bin/toxiproxy-server");
-        assertThat(scripts.said()).contains("program 6 of 6: fabio 1.6.3");
+        assertThat(scripts.said()).contains("program 6 of 11: fabio 1.6.3");
     }
 
     @Test
@@ -358,12 +366,27 @@ class ImageBuildScriptTest {
         String address = site.address().toString().replace("//", "//me:SECRET@");
         return scripts.run(
                 Map.of(
-                        "NONET_CACHE", folder.resolve("cache").toString(),
-                        "NONET_HASHICORP_URL", address,
-                        "NONET_TOXIPROXY_URL", address,
-                        "NONET_FABIO_URL", address,
-                        "no_proxy", "127.0.0.1"),
+                        "NONET_CACHE",
+                        folder.resolve("cache").toString(),
+                        "NONET_HASHICORP_URL",
+                        address,
+                        "NONET_TOXIPROXY_URL",
+                        address,
+                        "NONET_FABIO_URL",
+                        address,
+                        "NONET_CNI_URL",
+                        address,
+                        "no_proxy",
+                        "127.0.0.1"),
                 "images/build",
                 options);
+    }
+
+    @Test
+    void withoutGoAndAMirrorItWarnsOfDebiansPlugins() throws Exception {
+        site.remove("/v1.6.2/cni-plugins-linux-riscv64-v1.6.2.tgz");
+
+        assertThat(build()).as(scripts.said()).isZero();
+        assertThat(scripts.said()).contains("warning", "NONET_CNI_URL");
     }
 }

@@ -47,10 +47,12 @@ class DownloadedProgramsIT {
             .name("download-it")
             .consulServers(1)
             .nomadServers(1)
-            .nomadClients(0)
+            .nomadClients(1)
             .build();
 
     private static final byte[] TOXIPROXY = "#!/bin/sh\necho I am toxiproxy\n".getBytes(UTF_8);
+
+    private static final String CNI = "v1.6.2/cni-plugins-linux-amd64-v1.6.2.tgz";
 
     private final FakePublisher publisher = new FakePublisher();
     private final Clock clock = Clock.systemUTC();
@@ -71,7 +73,7 @@ class DownloadedProgramsIT {
             LaunchPlan plan = plan();
             NodeDroplet droplet = account.up(
                             account.check(plan), OperatorAddress.parse(hardware.operatorAddress()), key.publicLine())
-                    .get(1);
+                    .get(2);
             HttpServer server = serve(hardware.operatorAddress());
             try (SshAccess access = new SshAccess(key, folder.resolve("known_hosts"), true)) {
                 SshMachine machine = new SshMachine(
@@ -95,7 +97,12 @@ class DownloadedProgramsIT {
 
     private void downloads(SshMachine machine, URI mirror) {
         DownloadedPrograms programs = new DownloadedPrograms(
-                mirror, mirror, publisher.key(), hash(TOXIPROXY) + "  v2.12.0/toxiproxy-server-linux-amd64\n");
+                mirror,
+                mirror,
+                mirror,
+                publisher.key(),
+                hash(TOXIPROXY) + "  v2.12.0/toxiproxy-server-linux-amd64\n" + hash(releases.get("/" + CNI)) + "  "
+                        + CNI + "\n");
         programs.install(machine, SMALL);
         assertThat(machine.exec(LIMIT, List.of("/opt/consul/1.14.3/consul")).stdout())
                 .isEqualTo("I am consul\n");
@@ -103,12 +110,14 @@ class DownloadedProgramsIT {
                 .isEqualTo("I am nomad\n");
         assertThat(machine.exec(LIMIT, List.of("toxiproxy-server")).stdout()).isEqualTo("I am toxiproxy\n");
 
+        assertThat(machine.exec(LIMIT, List.of("/usr/lib/cni/bridge")).stdout()).isEqualTo("I am bridge\n");
+
         machine.exec(LIMIT, List.of("rm", "-r", "/opt/consul"));
         String archive = "/consul/1.14.3/consul_1.14.3_linux_amd64.zip";
         byte[] good = releases.put(archive, zip("consul", "echo I am somebody else"));
         assertThatThrownBy(() -> programs.install(machine, SMALL))
                 .isInstanceOf(EnvironmentUnusableException.class)
-                .hasMessageContaining("nomad-server-0")
+                .hasMessageContaining("nomad-client-0")
                 .hasMessageContaining("the checksum of consul_1.14.3_linux_amd64.zip is wrong: expected " + hash(good));
         assertThat(machine.exec(LIMIT, List.of("ls", "/opt/consul")).succeeded())
                 .isFalse();
@@ -132,7 +141,16 @@ class DownloadedProgramsIT {
                 .isEqualTo("I am nomad\n");
     }
 
-    private void publish() {
+    private void publish() throws IOException {
+        String pack =
+                "mkdir cni && cd cni && for p in bridge firewall host-local loopback portmap; do printf '#!/bin/sh\\necho I am %s\\n' $p >$p; done && tar -czf - .";
+        releases.put(
+                "/" + CNI,
+                new ProcessBuilder("sh", "-c", pack)
+                        .directory(folder.toFile())
+                        .start()
+                        .getInputStream()
+                        .readAllBytes());
         byte[] consul = zip("consul", "echo I am consul");
         byte[] nomad = zip("nomad", "echo I am nomad");
         put("/consul/1.14.3/", "consul_1.14.3_linux_amd64.zip", consul, "consul_1.14.3_SHA256SUMS");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.ssh.SshMachine;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import java.io.ByteArrayInputStream;
@@ -21,13 +22,15 @@ import java.util.Set;
  *
  * @param hashicorp the address of HashiCorp's releases, without a slash at the end
  * @param toxiproxy the address of Toxiproxy's releases, without a slash at the end
+ * @param cni the same for the CNI plugins
  * @param hashicorpKey the OpenPGP key that signs HashiCorp's lists of checksums, in ASCII armor
- * @param toxiproxySums the checksums of Toxiproxy's releases, which are not signed
+ * @param sums the checksums of Toxiproxy and the CNI plugins, which are not signed
  */
-public record DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpKey, String toxiproxySums)
+public record DownloadedPrograms(URI hashicorp, URI toxiproxy, URI cni, String hashicorpKey, String sums)
         implements Programs {
     private static final URI HASHICORP = URI.create("https://releases.hashicorp.com");
     private static final URI TOXIPROXY = URI.create("https://github.com/Shopify/toxiproxy/releases/download");
+    private static final URI CNI = URI.create("https://github.com/containernetworking/plugins/releases/download");
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** Uses the publishers' sites, or the mirrors in environment variables. */
@@ -35,8 +38,9 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpK
         return new DownloadedPrograms(
                 mirror(environment, "NONET_HASHICORP_URL", HASHICORP),
                 mirror(environment, "NONET_TOXIPROXY_URL", TOXIPROXY),
+                mirror(environment, "NONET_CNI_URL", CNI),
                 MachineSetUp.text("hashicorp.asc"),
-                MachineSetUp.text("toxiproxy.sha256"));
+                MachineSetUp.text("toxiproxy.sha256") + MachineSetUp.text("cni.sha256"));
     }
 
     private static URI mirror(Map<String, String> environment, String variable, URI official) {
@@ -66,11 +70,13 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpK
         List<String> arguments = List.of(
                 versions.consul(),
                 nomad,
-                toxiproxyVersion(),
+                version("TOXIPROXY_VERSION"),
                 hashicorp.toString(),
                 toxiproxy.toString(),
                 vault,
-                toxiproxySums);
+                sums,
+                machine.node().is(Role.NOMAD_CLIENT) ? version("CNI_VERSION") : "",
+                cni.toString());
         MachineSetUp.step(
                 machine,
                 "download the agents",
@@ -81,14 +87,14 @@ public record DownloadedPrograms(URI hashicorp, URI toxiproxy, String hashicorpK
     }
 
     /** The version in the machine image. */
-    private static String toxiproxyVersion() {
-        String setting = "TOXIPROXY_VERSION=";
+    private static String version(String name) {
+        String setting = name + "=";
         return MachineSetUp.text("versions.env")
                 .lines()
                 .filter(line -> line.startsWith(setting))
                 .map(line -> line.substring(setting.length()))
                 .findFirst()
                 .orElseThrow(() -> new EnvironmentUnusableException(
-                        "images/versions.env does not set TOXIPROXY_VERSION.", "Set it there, and build again."));
+                        "images/versions.env does not set " + name + ".", "Set it there, and build again."));
     }
 }

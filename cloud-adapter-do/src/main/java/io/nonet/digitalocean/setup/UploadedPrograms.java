@@ -5,6 +5,7 @@ import io.nonet.cluster.UnfinishedFile;
 import io.nonet.digitalocean.setup.MachineSetUp.Programs;
 import io.nonet.digitalocean.ssh.SshMachine;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
 import io.nonet.topology.internal.VaultServer;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -38,6 +40,7 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         for (Versions versions : topology.allVersions()) {
             archive(Agent.CONSUL, versions);
             archive(Agent.NOMAD, versions);
+            cniArchive(versions);
         }
         if (topology.vault()) {
             vaultArchive(topology);
@@ -50,6 +53,9 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         send(machine, archive(Agent.CONSUL, versions));
         if (machine.node().role().runsNomad()) {
             send(machine, archive(Agent.NOMAD, versions));
+        }
+        if (machine.node().is(Role.NOMAD_CLIENT)) {
+            send(machine, cniArchive(versions));
         }
         if (topology.vaultNode().equals(Optional.of(machine.node()))) {
             send(machine, vaultArchive(topology));
@@ -71,6 +77,15 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
         return archive(
                 agent.label() + "-" + source.id(versions).replaceFirst("^sha256:", ""),
                 agent == Agent.CONSUL ? List.of(agentPath, "/usr/local/bin/toxiproxy-server") : List.of(agentPath),
+                (path, target) -> source.copy(versions, path, target));
+    }
+
+    private Path cniArchive(Versions versions) {
+        return archive(
+                "cni-" + source.id(versions).replaceFirst("^sha256:", ""),
+                Stream.of("bridge", "firewall", "host-local", "loopback", "portmap")
+                        .map("/usr/lib/cni/"::concat)
+                        .toList(),
                 (path, target) -> source.copy(versions, path, target));
     }
 

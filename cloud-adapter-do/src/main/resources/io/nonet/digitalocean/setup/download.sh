@@ -1,7 +1,8 @@
 # Downloads the programs and checks them against their publishers' signatures and checksums.
 #
 # $1 Consul's version, $2 Nomad's version or empty, $3 Toxiproxy's version, $4 the address of HashiCorp's releases, $5 of Toxiproxy's,
-# $6 Vault's version or empty, $7 the checksums of Toxiproxy's releases. Standard input has HashiCorp's public key.
+# $6 Vault's version or empty, $7 the checksums of Toxiproxy and the CNI plugins, $8 the version of these or empty, $9 their address.
+# Standard input has HashiCorp's public key.
 # shellcheck shell=sh
 set -e
 folder=$(mktemp -d)
@@ -40,3 +41,11 @@ echo "$7" | sed -n "s|  v$3/|  |p" >toxiproxy.sha256
 get "$5/v$3/toxiproxy-server-linux-$machine" "toxiproxy-server-linux-$machine"
 check "toxiproxy-server-linux-$machine" toxiproxy.sha256
 install -m 755 "toxiproxy-server-linux-$machine" /usr/local/bin/toxiproxy-server
+if [ -n "${8:-}" ]; then
+    archive=cni-plugins-linux-$machine-v$8.tgz
+    echo "$7" | sed -n "s|  v$8/|  |p" >cni.sha256
+    get "$9/v$8/$archive" "$archive"
+    check "$archive" cni.sha256
+    tar -xzf "$archive"
+    install -D -m 755 -t /usr/lib/cni bridge firewall host-local loopback portmap
+fi
