@@ -16,7 +16,7 @@ job "@name" {
     restart {
       attempts = @attempts
       delay    = "1s"
-      mode     = "fail"
+      mode     = "@restart"
     }
 
     network {
@@ -29,6 +29,7 @@ job "@name" {
       port     = "http"
       provider = "@provider"
       @connect
+      @watch
 
       check {
         type     = "http"
@@ -41,6 +42,8 @@ job "@name" {
     task "nginx" {
       driver = "@driver"
       @vault
+      @key
+      @artifact
 
       config {
         @image

@@ -134,6 +134,35 @@ class GateIT {
     }
 
     @Test
+    void readsNewerSyntaxUnlessAVersionIsChosen() throws Exception {
+        String newer = PLAIN.replace("env {", "action \"a\" { command = \"b\" }\nenv {");
+        write("newer.nomad", newer);
+        write("typo.nomad", newer.replace("command = \"b\"", "comand = \"b\""));
+        write("needy.nomad", newer.replace("env {", "secret \"a\" {\nprovider = \"nomad\"\npath = \"a\"\n}\nenv {"));
+        write("nonet.yaml", """
+                jobs:
+                  newer: {files: newer.nomad}
+                  chosen: {files: newer.nomad, nomad: 1.6.3}
+                  typo: {files: typo.nomad}
+                  needy: {files: needy.nomad}
+                  standing-in: {files: needy.nomad, stand-ins: true}
+                """);
+        Map<String, String> found = new HashMap<>();
+        new ObjectMapper()
+                .readTree(failing("try", "--dry-run", "--json").toFile())
+                .path("jobs")
+                .forEach(job -> found.put(
+                        job.path("name").asText(),
+                        job.path("status").asText() + job.path("findings") + job.path("notChecked")));
+
+        assertThat(found.get("newer")).startsWith("passed").contains("action (line 5)");
+        assertThat(found.get("chosen")).startsWith("failed").contains("versions: {nomad: 1.7");
+        assertThat(found.get("typo")).startsWith("failed").contains("comand", "\"line\":5");
+        assertThat(found.get("needy")).startsWith("failed").contains("versions: {nomad: 1.11");
+        assertThat(found.get("standing-in")).startsWith("passed").contains("versions: {nomad: 1.11");
+    }
+
+    @Test
     void comparesAJobThatHasMovedWithWhatItWas() throws Exception {
         write("nonet.yaml", "jobs: {all: {each: ., stand-ins: true}}");
         write("web/job.nomad", JOB);

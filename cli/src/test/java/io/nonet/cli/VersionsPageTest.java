@@ -3,6 +3,7 @@ package io.nonet.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.jobs.internal.edit.NewerSetting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
 import io.nonet.topology.VersionFact;
@@ -65,6 +66,15 @@ class VersionsPageTest {
     }
 
     private static String cell(JobSetting setting) {
-        return setting.kind() == JobSetting.Kind.VALUE ? setting.name() : "`" + setting.name() + "`";
+        String treatment = NewerSetting.ALL.stream()
+                .filter(row -> row.name().equals(setting.name()))
+                .findFirst()
+                .map(row -> switch (row.treatment()) {
+                    case OMIT -> "";
+                    case TRANSLATE -> " (translated)";
+                    case NEED -> " (needs it)";
+                })
+                .orElse("");
+        return (setting.kind() == JobSetting.Kind.VALUE ? setting.name() : "`" + setting.name() + "`") + treatment;
     }
 }

@@ -80,6 +80,7 @@ public record JobSetting(Kind kind, String name, String sign, VersionRange versi
             attribute | artifact.chown                     | Artifacts.Chown                    | >= 1.9.2  | v1.9.2:api/tasks.go
             option    | exec.work_dir                      | Config.work_dir                    | >= 1.9.2  | v1.9.2:drivers/exec/driver.go
             option    | raw_exec.work_dir                  | Config.work_dir                    | >= 1.9.2  | v1.9.2:drivers/rawexec/driver.go
+            option    | java.work_dir                      | Config.work_dir                    | >= 1.9.2  | v1.9.2:drivers/java/driver.go
             block     | service.weights                    | Services.Weights                   | >= 1.9.2  | v1.9.2:api/services.go
             option    | raw_exec.denied_envvars            | Config.denied_envvars              | >= 1.10   | v1.10.0:drivers/rawexec/driver.go
             attribute | volume.sticky                      | Volumes.Sticky                     | >= 1.10   | v1.10.0:api/tasks.go
@@ -90,6 +91,8 @@ public record JobSetting(Kind kind, String name, String sign, VersionRange versi
             block     | job.secret                         | Tasks.Secrets                      | >= 1.11   | v1.11.0:jobspec2/types.config.go
             block     | task.secret                        | Tasks.Secrets                      | >= 1.11   | v1.11.0:api/tasks.go
             block     | sidecar_task.identity              | SidecarTask.Identities             | >= 1.11.1 | v1.11.1:api/consul.go
+            option    | qemu.emulator                      | Config.emulator                    | >= 1.11.1 | v1.11.1:drivers/qemu/driver.go
+            option    | qemu.machine_type                  | Config.machine_type                | >= 1.11.1 | v1.11.1:drivers/qemu/driver.go
             attribute | group.max_run_duration             | TaskGroups.MaxRunDuration          | >= 2.0.3  | v2.0.3:api/tasks.go
             attribute | identity.extra_claims              | Identities.ExtraClaims             | >= 2.0.3  | v2.0.3:api/tasks.go
             attribute | change_script.run_on_first_render  | ChangeScript.RunOnFirstRender      | >= 2.0.5  | v2.0.5:api/tasks.go

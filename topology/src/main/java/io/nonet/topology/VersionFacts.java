@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * tables to copy into that page. If a cluster shows the fact in seconds, let {@code FactChecks} look for it.
  */
 public final class VersionFacts {
+    private static final String BESIDE_A_FAILURE = "`try` notes that where a job meets it";
+    private static final String FOR_SUCH_JOBS = "`try` and a dry run tell such a job";
+
     public static final VersionFact GRPC_TLS_PORT = change(
             CONSUL,
             ">= 1.14",
@@ -114,7 +117,7 @@ public final class VersionFacts {
             ">= 1.11",
             "does not replace the batch allocations that a drain stops, though before 2.0.4 a later evaluation may",
             "v1.11.0:nomad/drainer/drainer.go",
-            "`node-drain` does not expect that work to be done");
+            "`node-drain` does not expect that work to be done; `try` notes it on older versions");
     public static final VersionFact SYSTEM_DEPLOYMENTS = change(
             NOMAD,
             ">= 1.11",
@@ -194,6 +197,75 @@ public final class VersionFacts {
             "v2.0.4:drivers/docker/driver.go",
             "refuses the job unless you configure the clients");
 
+    public static final VersionFact POSTSTOP_GETS_NO_TOKEN = change(
+            NOMAD,
+            "< 1.6.4",
+            "gives a poststop task no Vault token when it stops an allocation",
+            "v1.7.0:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact ENVOY_FAILS_AFTER_REBOOT = change(
+            NOMAD,
+            "< 1.6.8 or >= 1.7, < 1.7.5",
+            "cannot restart Envoy after a reboot",
+            "v1.7.5:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact SCRIPT_FAILS_AFTER_RESTART = change(
+            NOMAD,
+            "< 1.8.3",
+            "cannot run a change_script for a change during the restart of its agent",
+            "v1.8.3:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact KEEPS_STALE_LEASES = change(
+            NOMAD,
+            "< 1.9.4",
+            "cannot restore a bridge network after a reboot",
+            "v1.9.4:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact DISCONNECTED_STOP_HANGS = change(
+            NOMAD,
+            "< 1.10.2",
+            "does not stop the allocations of a disconnected client if two expire together",
+            "v1.10.2:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact SERVICES_STAY_DELETED = change(
+            NOMAD,
+            "< 1.10.4",
+            "may not register its own services again after a missed heartbeat",
+            "v1.10.4:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact EARLY_SIGNAL_FAILS = change(
+            NOMAD,
+            "< 2.0.3",
+            "fails an allocation whose template signals a task that is restarting",
+            "v2.0.3:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact TEMPLATES_RETRY_FOR_EVER = change(
+            NOMAD,
+            "1.6.10 or >= 1.7.7, < 1.9.7",
+            "lets templates retry for ever by default",
+            "v1.9.7:CHANGELOG.md",
+            BESIDE_A_FAILURE);
+    public static final VersionFact DENIES_EXECUTE_TEMPLATE = change(
+            NOMAD, ">= 1.9.4", "denies the function executeTemplate by default", "v1.9.4:CHANGELOG.md", FOR_SUCH_JOBS);
+    public static final VersionFact LACKS_IMPURE_SPRIG = change(
+            NOMAD,
+            ">= 1.10.2",
+            "lacks Sprig's functions for the time, the environment and random values",
+            "v1.10.2:CHANGELOG.md",
+            FOR_SUCH_JOBS);
+    public static final VersionFact REFUSES_SYSBATCH_RESCHEDULE =
+            change(NOMAD, ">= 1.11", "refuses reschedule in a sysbatch job", "v1.11.0:CHANGELOG.md", FOR_SUCH_JOBS);
+    public static final VersionFact REFUSES_TASK_NAMED_ALLOC =
+            change(NOMAD, ">= 1.11", "refuses a task named alloc", "v1.11.0:CHANGELOG.md", FOR_SUCH_JOBS);
+    public static final VersionFact READ_ONLY_LOGS =
+            change(NOMAD, ">= 2.0.1", "mounts alloc/logs read-only", "v2.0.1:CHANGELOG.md", FOR_SUCH_JOBS);
+    public static final VersionFact RENEWAL_RESTARTS = change(
+            NOMAD,
+            "2.0.5",
+            "restarts or signals a task at each renewal of its Vault token",
+            "v2.0.5:client/allocrunner/taskrunner/vault_hook.go",
+            FOR_SUCH_JOBS);
+
     /** All rows, by agent and first version. */
     public static final List<VersionFact> ALL = List.of(
             refused(
@@ -231,6 +303,13 @@ public final class VersionFacts {
                     "v1.4.0:CHANGELOG.md"),
             LOSES_DEVICES,
             HOST_NETWORK_HIDES_DEFAULT,
+            POSTSTOP_GETS_NO_TOKEN,
+            ENVOY_FAILS_AFTER_REBOOT,
+            SCRIPT_FAILS_AFTER_RESTART,
+            KEEPS_STALE_LEASES,
+            DISCONNECTED_STOP_HANGS,
+            SERVICES_STAY_DELETED,
+            EARLY_SIGNAL_FAILS,
             change(
                     NOMAD,
                     ">= 1.4.14, < 1.5 or >= 1.5.10, < 1.6 or >= 1.6.3",
@@ -267,6 +346,7 @@ public final class VersionFacts {
                     "v1.7.1:CHANGELOG.md",
                     ""),
             doubtful(NOMAD, "1.7.1", "detects a wrong speed for some CPUs", "v1.7.2:CHANGELOG.md", ""),
+            TEMPLATES_RETRY_FOR_EVER,
             DISCONNECT_BLOCK,
             NEEDS_CNI_VERSIONS,
             change(
@@ -290,6 +370,7 @@ public final class VersionFacts {
                     "1.9.3",
                     "does not purge stopped jobs on request, so tests would not start on a clean cluster",
                     "v1.9.4:CHANGELOG.md"),
+            DENIES_EXECUTE_TEMPLATE,
             doubtful(
                     NOMAD,
                     "1.9.6",
@@ -302,6 +383,9 @@ public final class VersionFacts {
             FAILED_LOGIN_KILLS,
             SIDECARS_GET_NO_TOKEN,
             DYNAMIC_HOST_VOLUMES,
+            LACKS_IMPURE_SPRIG,
+            REFUSES_SYSBATCH_RESCHEDULE,
+            REFUSES_TASK_NAMED_ALLOC,
             DROPS_DRAINED_BATCH_WORK,
             SYSTEM_DEPLOYMENTS,
             CLIENTS_HAVE_IDENTITIES,
@@ -314,6 +398,7 @@ public final class VersionFacts {
             STOPS_ONE_GROUP,
             SYSTEM_DEPLOYMENTS_HANG,
             SKIPS_EVALUATIONS,
+            READ_ONLY_LOGS,
             WATCHES_NOOP_TEMPLATES,
             TEMPLATES_MAY_USE_TOKEN,
             GUARDS_HOST_NAMESPACES,
@@ -322,7 +407,8 @@ public final class VersionFacts {
                     ">= 2.0.4",
                     "places a sticky volume only on a dynamic host volume",
                     "v2.0.4:scheduler/feasible/feasible.go",
-                    "refuses `sticky` on all versions, since it makes only static ones"));
+                    "refuses `sticky` on all versions, since it makes only static ones"),
+            RENEWAL_RESTARTS);
 
     private static final String CONSUL_READ = "1.22.7";
     private static final List<String> NOMAD_READ = List.of("1.7.7", "1.8.4", "1.9.7", "1.10.5", "1.11.3", "2.0.5");

@@ -46,6 +46,20 @@ class VersionFactsTest {
             WATCHES_NOOP_TEMPLATES    | 2.0.3               | 2.0.2
             TEMPLATES_MAY_USE_TOKEN   | 2.0.4               | 2.0.3
             GUARDS_HOST_NAMESPACES    | 2.0.4               | 2.0.3
+            POSTSTOP_GETS_NO_TOKEN    | 1.6.3               | 1.6.4 1.7.0
+            ENVOY_FAILS_AFTER_REBOOT  | 1.6.3 1.7.4         | 1.6.8 1.7.5
+            SCRIPT_FAILS_AFTER_RESTART | 1.8.2               | 1.8.3
+            KEEPS_STALE_LEASES        | 1.9.1               | 1.9.4
+            DISCONNECTED_STOP_HANGS   | 1.10.1              | 1.10.2
+            SERVICES_STAY_DELETED     | 1.10.3              | 1.10.4
+            EARLY_SIGNAL_FAILS        | 2.0.2               | 2.0.3
+            TEMPLATES_RETRY_FOR_EVER  | 1.7.7 1.9.6         | 1.6.3 1.9.7
+            DENIES_EXECUTE_TEMPLATE   | 1.9.4               | 1.9.1
+            LACKS_IMPURE_SPRIG        | 1.10.2              | 1.10.1
+            REFUSES_SYSBATCH_RESCHEDULE | 1.11.0              | 1.10.5
+            REFUSES_TASK_NAMED_ALLOC  | 1.11.0              | 1.10.5
+            READ_ONLY_LOGS            | 2.0.1               | 2.0.0
+            RENEWAL_RESTARTS          | 2.0.5               | 2.0.4
             """)
     void holdsOnOneSideOfItsBoundary(String name, String with, String without) throws ReflectiveOperationException {
         VersionFact fact = (VersionFact) VersionFacts.class.getField(name).get(null);

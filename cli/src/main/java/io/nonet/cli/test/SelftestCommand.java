@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "  ./nonet selftest",
-            "  ./nonet selftest --consul 1.22.7 --nomad 2.0.5",
+            "  ./nonet selftest --consul 1.22.7 --nomad 2.0.4",
             "  ./nonet selftest --binaries ~/go/bin --output mine.json"
         })
 public final class SelftestCommand extends CliCommand {

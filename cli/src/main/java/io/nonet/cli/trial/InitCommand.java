@@ -3,12 +3,16 @@ package io.nonet.cli.trial;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.Terminal;
+import io.nonet.jobs.internal.settings.Key;
 import io.nonet.observe.FileErrors;
+import io.nonet.observe.VisibleText;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
+import io.nonet.pipeline.internal.cluster.TopologyKeys;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.init.FirstFile;
+import io.nonet.pipeline.internal.init.FoundFiles;
 import io.nonet.pipeline.internal.init.Survey;
-import io.nonet.pipeline.internal.read.JobPaths;
 import io.nonet.pipeline.internal.repository.JobsSchema;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import java.io.IOException;
@@ -17,7 +21,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,7 +34,7 @@ import picocli.CommandLine.Parameters;
         header = "Write a first nonet.yaml for the job files in this folder and below.",
         description = {
             "Examines each job file as nonet try --dry-run does, and notes what it lacks. With that file, nonet try starts all jobs with stand-ins.",
-            "For each template it writes a render command, and runs it on this computer. A template can run code, so read those of a stranger first.",
+            "For each template it writes a render command, and runs it on this computer. A template can run code, so on a terminal it asks first. It passes over what Git ignores.",
             "Also writes nonet.schema.json, with which editors complete the keys. Never replaces a file."
         },
         footer = {"  ./nonet init", "  ./nonet init jobs/", "  ./nonet init --schema > nonet.schema.json"})
@@ -43,6 +50,22 @@ public final class InitCommand extends CliCommand {
     @Option(names = "--schema", description = "Only print the JSON Schema of nonet.yaml.")
     private boolean onlySchema;
 
+    @Option(names = "--no-render", description = "Write the render commands of templates, but do not run them.")
+    private boolean noRender;
+
+    @Option(
+            names = "--consul",
+            paramLabel = "VERSION",
+            description = "The version of Consul that you run, for the key versions.")
+    private Optional<String> consul = Optional.empty();
+
+    @Option(
+            names = "--nomad",
+            paramLabel = "VERSION",
+            description =
+                    "The version of Nomad that you run, which then reads the files. Without it, newer settings are left out or translated.")
+    private Optional<String> nomad = Optional.empty();
+
     @Override
     public Integer call() {
         String schema = JobsSchema.of(TrialKeys.IN_FILE);
@@ -56,17 +79,14 @@ public final class InitCommand extends CliCommand {
                     existing.getFileName() + " exists, and nonet init replaces no file."
                             + "\n  What to do: add jobs to it, as docs/repository.md shows. Or rename it, run this again, and copy its keys into the new one.");
         });
-        List<Path> searched = given.isEmpty() ? List.of(folder) : given;
-        List<Path> paths = JobPaths.search(folder, searched);
+        Map<Key, String> versions = versions();
+        FoundFiles found = FoundFiles.search(folder, given.isEmpty() ? List.of(folder) : given);
+        List<Path> paths = found.files();
         paths.stream().filter(path -> !Files.isRegularFile(path)).findFirst().ifPresent(path -> {
             throw wrong("expected a job file or a folder, found no " + path);
         });
         terminal.say("Examining " + HumanText.count(paths.size(), "job file"));
-        List<Path> folders = searched.stream()
-                .map(path -> folder.resolve(path).normalize())
-                .filter(Files::isDirectory)
-                .toList();
-        FirstFile first = Survey.of(context.host(), paths, folders);
+        FirstFile first = Survey.of(context.host(), found, versions, this::mayRender);
         create(folder.resolve(FILE), first.text());
         boolean hasSchema = Files.exists(folder.resolve(FirstFile.SCHEMA), LinkOption.NOFOLLOW_LINKS);
         if (!hasSchema) {
@@ -77,6 +97,29 @@ public final class InitCommand extends CliCommand {
         first.summary().forEach(terminal::print);
 
         return ExitCode.OK;
+    }
+
+    private Map<Key, String> versions() {
+        Map<Key, String> versions = new HashMap<>();
+        consul.ifPresent(version -> versions.put(TopologyKeys.CONSUL, version));
+        nomad.ifPresent(version -> versions.put(TopologyKeys.NOMAD, version));
+        versions.forEach((key, version) -> {
+            if (version.contains("=")) {
+                throw wrong(key.option() + ": expected one version for all nodes, found " + version);
+            }
+        });
+        return versions;
+    }
+
+    private boolean mayRender(List<String> templates) {
+        if (noRender) {
+            return false;
+        }
+        terminal.say(
+                "Rendering a template can run its author's code on this computer; --no-render skips that. Templates:");
+        templates.forEach(name -> terminal.say("  " + VisibleText.of(name)));
+        return !Terminal.isInteractive()
+                || terminal.confirms("Render " + HumanText.count(templates.size(), "template") + "?");
     }
 
     private static void create(Path file, String text) {

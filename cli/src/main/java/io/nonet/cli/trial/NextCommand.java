@@ -29,10 +29,10 @@ final class NextCommand {
         return next("see the timeline and the logs", "./nonet report --open");
     }
 
-    /** Whether an empty volume is the worst that is known. */
+    /** Whether an empty or unmounted volume is the worst that is known. */
     private static boolean hasDoubtfulVolume(List<JobTried> tried, List<Problem> problems) {
         if (problems.isEmpty() || problems.get(0).isInherent()) {
-            return tried.stream().anyMatch(FindingType.EMPTY_VOLUME::isIn);
+            return !DataRisks.sentences(tried).isEmpty();
         }
         return problems.get(0).worst().failures().stream().allMatch(FindingType.UNUSED_VOLUME::matches);
     }

@@ -9,6 +9,7 @@ import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.observe.internal.FindingType.Gravity;
 import io.nonet.reports.html.Survival;
+import io.nonet.trial.internal.round.Limits;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,7 +55,12 @@ final class ProblemText {
             String place = problem.location()
                     .map(at -> " (" + shown.apply(at.file()) + ":" + at.line() + ")")
                     .orElse("");
-            lines.addAll(Paragraphs.wrap((i + 1) + ". Job " + ProblemTitle.of(problem) + place, 0));
+            lines.addAll(Paragraphs.wrap(
+                    (i + 1) + ". Job " + ProblemTitle.of(problem) + place
+                            + (i > 0 && problem.severity() == Severity.SINGLE_DOWNTIME
+                                    ? "; --recovery accepts that"
+                                    : ""),
+                    0));
             lines.addAll(hasRoom ? details : List.of());
         }
         if (!isVerbose) {
@@ -101,8 +107,10 @@ final class ProblemText {
         String more = all.size() == 1
                 ? ""
                 : all.size() == 2 ? " (also " + all.get(1) + ")" : " (and " + (all.size() - 1) + " more)";
+        String text = problem.worst().failures().get(0).text();
+        // An outage with a cause should be fixed, and not accepted.
         return List.of("In " + all.get(0) + more + ": "
-                + problem.worst().failures().get(0).text());
+                + (problem.causes().isEmpty() ? text : text.replace(Limits.OFFER, "")));
     }
 
     private Stream<String> why(Problem problem) {
@@ -115,7 +123,8 @@ final class ProblemText {
         }
         if (problem.causes().isEmpty() && problem.advice().isEmpty()) {
             return context(problem.worst())
-                    .filter(note -> !FindingType.RETRY.matches(note))
+                    .filter(note -> !FindingType.RETRY.matches(note)
+                            && (problem.severity() != Severity.NEVER_RECOVERS || !FindingType.DOWNTIME.matches(note)))
                     .map(Finding::text);
         }
         return problem.causes().stream().map(Finding::text);

@@ -1,6 +1,9 @@
 package io.nonet.cli.trial;
 
+import io.nonet.observe.Observation.JobTried.Advice;
 import io.nonet.observe.internal.FindingType;
+import java.util.List;
+import java.util.Optional;
 
 /** Names a problem in a few words. */
 final class ProblemTitle {
@@ -11,6 +14,9 @@ final class ProblemTitle {
         if (problem.severity() == Problem.Severity.SINGLE_DOWNTIME) {
             return problem.job() + " has downtime, since it runs a single instance";
         }
+        if (problem.causes().stream().anyMatch(FindingType.STALE_REGISTRATION::matches)) {
+            return problem.job() + " keeps a dead instance in Consul: it has no health check";
+        }
         String what =
                 failure(FindingType.of(problem.worst().failures().get(0).id()).orElse(FindingType.NOT_SURVIVED));
         String why = problem.causes().stream()
@@ -18,9 +24,20 @@ final class ProblemTitle {
                 .filter(words -> !words.isEmpty())
                 .findFirst()
                 .map(": "::concat)
-                .or(() -> problem.advice().stream().findFirst().map(change -> "; change " + change.stanza()))
+                .or(() -> changes(problem))
                 .orElse("");
         return problem.job() + " " + what + why;
+    }
+
+    private static Optional<String> changes(Problem problem) {
+        List<String> stanzas = problem.advice().stream().map(Advice::stanza).toList();
+        if (stanzas.contains("volume")) {
+            return Optional.of(": it needs a volume" + (stanzas.contains("hostname") ? " and a fixed hostname" : ""));
+        }
+        if (stanzas.contains("args")) {
+            return Optional.of(": it saves them too late");
+        }
+        return stanzas.stream().findFirst().map("; change "::concat);
     }
 
     private static String failure(FindingType type) {
@@ -79,6 +96,7 @@ final class ProblemTitle {
             case STOPPED_FIRST -> "its tasks stop in the wrong order";
             case KILLED_IN_SHUTDOWN -> "it is killed before its shutdown ends";
             case STOPPED_ON_RECONNECT -> "Nomad stops it when its clients reconnect";
+            case DATA_STAYS -> "it moves to another client, and its storage does not";
             case PORT_TAKEN -> "its port is in use";
             case OUT_OF_MEMORY -> "it runs out of memory";
             case VAULT_LOGIN -> "it gets no Vault token";

@@ -73,7 +73,8 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                         && one.id().equals(failure.id())
                         && one.text().contains(failure.text())));
         if (!problems.isEmpty()) {
-            SingleText.sentences(tried).forEach(text -> lines.addAll(Paragraphs.wrap(text)));
+            Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
+                    .forEach(text -> lines.addAll(Paragraphs.wrap(text)));
             lines.addAll(new ProblemText(tried, name -> shown(job, name), isVerbose).lines(problems));
         }
         for (JobFinding finding : shown) {

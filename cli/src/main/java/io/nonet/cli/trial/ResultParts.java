@@ -50,16 +50,16 @@ final class ResultParts {
     List<Occurrence> split() {
         boolean hasDowntime = FindingType.SINGLE_DOWNTIME.isIn(result);
         add(Severity.LOSES_DATA, one -> FindingType.gravityOf(one) == Gravity.LOSS, KEEP_DATA, LOSE_DATA);
-        if (hasDowntime && advice.stream().anyMatch(one -> one.stanza().equals("check_restart"))) {
-            boolean onlyHangs =
-                    FindingType.HANGS.isIn(result) && causes.stream().allMatch(FindingType.UNWATCHED_TASK::matches);
+        if (hasDowntime && FindingType.HANGS.isIn(result)) {
+            boolean onlyHangs = causes.stream().allMatch(FindingType.UNWATCHED_TASK::matches);
             add(
                     Severity.SINGLE_HANG,
                     one -> FindingType.HANGS.matches(one) || (onlyHangs && isDowntime(one)),
                     Set.of("check_restart"),
                     FindingType.UNWATCHED_TASK);
         }
-        if (failures.stream().anyMatch(one -> FindingType.gravityOf(one) == Gravity.LASTING)) {
+        if (failures.stream().anyMatch(one -> FindingType.gravityOf(one) == Gravity.LASTING)
+                && !FindingType.STALE_REGISTRATION.isIn(result)) {
             add(Severity.NEVER_RECOVERS, any -> true, Set.of());
         } else if (causes.isEmpty()) {
             add(Severity.SINGLE_DOWNTIME, this::isDowntime, SHORTEN_DOWNTIME);

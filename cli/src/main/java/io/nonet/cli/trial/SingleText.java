@@ -2,6 +2,7 @@ package io.nonet.cli.trial;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Single;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
@@ -70,6 +71,12 @@ final class SingleText {
                     + ".";
         }
         return subject + " came back" + data + " within " + Phrases.seconds(longest)
-                + (gone.isEmpty() ? "." : ", except after " + Phrases.some(gone) + ".");
+                + (gone.isEmpty()
+                        ? "."
+                        : all.stream()
+                                        .allMatch(seen ->
+                                                seen.single().cameBack() || FindingType.HANGS.isIn(seen.result()))
+                                ? ", but nothing restarts it if it hangs."
+                                : ". It did not recover from " + Phrases.some(gone) + ".");
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
  * @param isVerbose whether it also has each disturbance, the evidence and all notes
  */
 record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVerbose) {
+    private static final int LAST_LINE_FOR_NOTES = 28;
+
     List<String> lines() {
         TrialResult result = outcome.result();
         List<JobTried> tried = result.disturbances();
@@ -40,16 +43,15 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         List<String> lines = new ArrayList<>(
                 Table.wrap(headline(problems), Terminal.printsToTerminal() ? Terminal.textWidth() : Integer.MAX_VALUE));
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
-        Stream<String> emptyVolumes = tried.stream()
-                .flatMap(one -> one.findings().stream())
-                .filter(FindingType.EMPTY_VOLUME::matches)
-                .map(Finding::text)
-                .distinct();
-        Stream.concat(emptyVolumes, SingleText.sentences(tried).stream())
+        Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
                 .forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
         lines.addAll(new ProblemText(tried, shown, isVerbose).lines(problems));
-        lines.addAll(questions(tried));
-        lines.addAll(isVerbose || tried.isEmpty() ? allEvidence(tried) : briefEvidence(tried, problems.isEmpty()));
+        lines.addAll(questions(tried, !isVerbose && !problems.isEmpty()));
+        lines.addAll(
+                isVerbose || tried.isEmpty()
+                        ? allEvidence(tried)
+                        : briefEvidence(
+                                tried, problems.isEmpty(), problems.isEmpty() || lines.size() <= LAST_LINE_FOR_NOTES));
         return lines;
     }
 
@@ -67,7 +69,10 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         if (tried.isEmpty()) {
             return verdict + ".";
         } else if (!problems.isEmpty()) {
-            return verdict + " – job " + ProblemTitle.of(problems.get(0)) + ".";
+            Optional<String> risk = problems.get(0).severity().compareTo(Problem.Severity.AVOIDABLE_OUTAGE) >= 0
+                    ? DataRisks.title(tried)
+                    : Optional.empty();
+            return verdict + " – job " + risk.orElse(ProblemTitle.of(problems.get(0))) + ".";
         }
         return verdict + " – " + TrialSummary.ofDisturbances(tried) + "."
                 + TrialClaims.of(tried).stream()
@@ -76,7 +81,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     }
 
     /** A job that has problems needs no list of what a pass would leave open. */
-    private List<String> briefEvidence(List<JobTried> tried, boolean hasNoProblem) {
+    private List<String> briefEvidence(List<JobTried> tried, boolean hasNoProblem, boolean hasRoom) {
         List<String> texts = new ArrayList<>();
         List<JobTried> passed = Survival.byDisturbance(tried).stream()
                 .map(Survival::together)
@@ -87,6 +92,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         }
         Map<List<?>, String> notes = new LinkedHashMap<>();
         tried.forEach(one -> notesOf(one)
+                .filter(note -> hasRoom || FindingType.OTHER_VERSION.matches(note))
                 .forEach(note -> notes.putIfAbsent(
                         List.of(Survival.job(one), note.id(), note.location()),
                         "Note (" + subject(one, tried) + one.disturbance() + "): " + note.text())));
@@ -99,9 +105,13 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
             texts.addAll(evidence(TrialClaims.of(tried)));
             texts.addAll(briefGaps());
         }
-        texts.add("The report and --verbose have each disturbance, and all details.");
+        texts.add(version() + "The report and --verbose have each disturbance, and all details.");
         return Stream.concat(Stream.of(""), texts.stream().flatMap(text -> Paragraphs.wrap(text, 0).stream()))
                 .toList();
+    }
+
+    private String version() {
+        return outcome.nomad().map(nomad -> "Tried on Nomad " + nomad + ". ").orElse("");
     }
 
     /** The disturbances that were left out share a line. */
@@ -133,6 +143,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         lines.addAll(Paragraphs.list("Asked:", Survival.asked(tried)));
         lines.addAll(Paragraphs.list("Not checked:", OutcomeWords.notChecked(outcome)));
         lines.addAll(Paragraphs.list("Tried on:", Survival.clusters(tried)));
+        version().strip().lines().forEach(lines::add);
         return lines;
     }
 
@@ -154,7 +165,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
     }
 
     /** A paragraph for each result that is neither yes nor no. Those that say the same share one. */
-    private static List<String> questions(List<JobTried> tried) {
+    private static List<String> questions(List<JobTried> tried, boolean isBrief) {
         List<JobTried> open = tried.stream()
                 .filter(one -> !Survival.survived(one) && one.verdict() != Verdict.FAILED)
                 .toList();
@@ -164,7 +175,11 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                     lines.add("");
                     lines.addAll(
                             Table.wrap(labels + ", " + text.lines().findFirst().orElse(""), Terminal.textWidth()));
-                    text.lines().skip(1).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
+                    List<String> reason = text.lines().skip(1).toList();
+                    (isBrief && reason.size() > 2
+                                    ? List.of(reason.get(0) + " (And " + (reason.size() - 1) + " more lines.)")
+                                    : reason)
+                            .forEach(line -> lines.addAll(Paragraphs.wrap(line)));
                 });
         return lines;
     }
@@ -193,7 +208,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                     case CONTEXT -> !hasFailed && (isVerbose || !Survival.survived(one));
                     case DETAIL -> isVerbose;
                     default ->
-                        !FindingType.EMPTY_VOLUME.matches(finding)
+                        (isVerbose || !DataRisks.isOne(finding))
                                 && (isVerbose
                                         || !FindingType.NO_SPARE_CLIENT.matches(finding)
                                         || !FindingType.PINNED.isIn(one));

@@ -291,6 +291,29 @@ class TryOutputTest {
         assertThat(problems.get(0).causes()).containsExactly(cause);
     }
 
+    @Test
+    void aVolumeOfTheImageThatIsNotMountedComesBeforeDowntime() {
+        List<String> lines = lines(result(List.of(with(
+                "killed-task",
+                Verdict.FAILED,
+                FindingType.OUTAGE.finding("a silence"),
+                FindingType.SINGLE_DOWNTIME.finding("of one"),
+                FindingType.UNMOUNTED_VOLUME.finding("/var/lib/app")))));
+
+        assertThat(lines.get(0)).contains("data");
+        assertThat(lines.get(1)).isEqualTo("/var/lib/app");
+    }
+
+    @Test
+    void anAcceptedFailureIsNoProblem() {
+        Finding outage = FindingType.OUTAGE.finding("a silence");
+        JobTried both = with("killed-task", Verdict.FAILED, outage, FindingType.WRITES_LOST.finding("a loss"));
+
+        assertThat(Problems.of(List.of(both), (result, failure) -> failure.equals(outage)))
+                .flatMap(problem -> problem.worst().failures())
+                .containsExactly(outage);
+    }
+
     private static List<String> lines(TrialResult result) {
         return new TrialText(TestingResults.outcome(result), name -> name, false).lines();
     }

@@ -378,7 +378,7 @@ public enum FindingType {
             Gravity.CAUSE,
             Accept.NO,
             "No `check_restart` acted on a task that hung, or no check noticed the hang.",
-            "Give the service a `check` that needs an answer, such as one of the type `http`, and a `check_restart`."),
+            "Give the service a `check` that needs an answer (`http`, `grpc` or `script`), and a `check_restart`."),
     NOT_PREPARED_AGAIN(
             Gravity.CAUSE,
             Accept.NO,
@@ -445,6 +445,11 @@ public enum FindingType {
             Accept.NO,
             "Nomad marked the allocations of disconnected clients as lost, and stopped them all when the clients were back.",
             "Set `max_client_disconnect` in the group, or `lost_after` in its block `disconnect` from Nomad 1.8 on."),
+    STALE_REGISTRATION(
+            Gravity.CAUSE,
+            Accept.NO,
+            "Consul still lists an instance that has ended, since its service has no check.",
+            "Give the service a `check`."),
     PORT_TAKEN(
             Gravity.CAUSE,
             Accept.NO,
@@ -540,6 +545,11 @@ public enum FindingType {
             Accept.NO,
             "Only one client can run the group, so nothing replaces it while that is away.",
             "Relax the constraint, unless the group's data lives there."),
+    OTHER_VERSION(
+            Gravity.NOTE,
+            Accept.NO,
+            "The job has met something that [other versions of Nomad](version-differences.md) do differently.",
+            "Try it with your own version, by `--nomad`."),
     WAITS_FOR_CLIENT(
             Gravity.NOTE,
             Accept.NO,
@@ -577,6 +587,11 @@ public enum FindingType {
             Accept.NO,
             "All volumes of a task stayed empty, and nothing shows where it would store its data. With `--recovery` the result is inconclusive.",
             "Make it write with `--records` or `--check`. If the volume need not be used, say so with `--cache /PATH`."),
+    STRANDED_VOLUME(
+            Gravity.NOTE,
+            Accept.NO,
+            "An instance has moved to another client, and its volume or bind mount has not. That was empty, so no loss was seen.",
+            "Tie the group to one client with a `constraint`, or use shared storage. If your clients share that path, say so with `--volume-on NAME=shared`."),
     UNMOUNTED_VOLUME(
             Gravity.NOTE,
             Accept.NO,

@@ -3,7 +3,9 @@ package io.nonet.scenarios.workload;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Machine;
+import io.nonet.jobs.internal.edit.NewerSyntax;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
+import io.nonet.jobs.internal.mistakes.LaterChanges;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
@@ -16,6 +18,7 @@ import io.nonet.jobs.internal.vault.JobSecrets;
 import io.nonet.junit.Story;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import io.nonet.topology.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,27 +51,55 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
      * @throws JobFileException if the file is wrong, or is a template
      */
     public static AdaptedJob of(JobFile file, Function<JobFile, JobSpec> parser) {
-        AdaptedJob read = parse(file, parser).runnable().withoutCsi();
+        return parse(file, parser, Rewrite.IF_REFUSED).adapted();
+    }
+
+    /** The same for a cluster of this topology. Unless a version was chosen, newer settings are left out or translated. */
+    public static AdaptedJob of(JobFile file, Topology topology, Function<JobFile, JobSpec> parser) {
+        boolean isDefault = !file.reading().isVersionChosen()
+                && topology.nodes(Agent.NOMAD).stream()
+                        .allMatch(node -> topology.versions(node).nomad().equals(Versions.DEFAULT.nomad()));
+        AdaptedJob job = parse(file, parser, isDefault ? Rewrite.ALWAYS : Rewrite.NEVER);
+        List<String> caveats = new LaterChanges(job.spec, job.model)
+                .withSettingsOf(isDefault ? file.hcl() : "")
+                .caveats(fact -> isDefault || fact.holdsIn(topology));
+        return job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats))
+                .adapted();
+    }
+
+    /** When a file with newer syntax is rewritten. */
+    private enum Rewrite {
+        NEVER,
+        IF_REFUSED,
+        ALWAYS
+    }
+
+    private AdaptedJob adapted() {
+        AdaptedJob read = runnable().withoutCsi();
         AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read.withOwnBuilds();
         return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model);
     }
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
-    private static AdaptedJob parse(JobFile file, Function<JobFile, JobSpec> parser) {
+    private static AdaptedJob parse(JobFile file, Function<JobFile, JobSpec> parser, Rewrite rewrite) {
+        List<NewerSyntax.Use> newer = new ArrayList<>();
         List<String> unset = new ArrayList<>();
         List<String> madeUp = new ArrayList<>();
         List<String> notChecked = new ArrayList<>();
         String hcl = file.hcl();
         Reading reading = file.reading();
         while (true) {
+            JobSpec spec;
             try {
-                return new AdaptedJob(
-                        file,
-                        parser.apply(file.withText(hcl).withReading(reading)),
-                        new Substitutes(false, madeUp, notChecked),
-                        unset);
+                spec = parser.apply(file.withText(hcl).withReading(reading));
             } catch (JobFileException e) {
                 String error = e.reasonWithValues();
+                String older =
+                        rewrite != Rewrite.NEVER && NewerJob.mayExplain(error) ? rewritten(file, hcl, newer) : hcl;
+                if (!older.equals(hcl)) {
+                    hcl = older;
+                    continue;
+                }
                 if (!reading.isHcl1() && isInHcl1(hcl, error)) {
                     reading = reading.asHcl1();
                     madeUp.add(MadeUp.HCL1);
@@ -77,11 +108,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 List<String> more = VariablePlaceholders.unsetIn(error).stream()
                         .filter(name -> !unset.contains(name))
                         .toList();
-                String older = NewerVaultBlock.forOlderNomad(hcl, error);
-                if (!older.equals(hcl)) {
-                    madeUp.add(NewerVaultBlock.CHANGE);
-                }
-                String filled = VariablePlaceholders.fill(older, more);
+                String filled = VariablePlaceholders.fill(hcl, more);
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
                         madeUp.add(MadeUp.file(path));
@@ -102,8 +129,31 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                 }
                 unset.addAll(more);
                 hcl = filled;
+                continue;
             }
+            String older = rewrite == Rewrite.ALWAYS ? rewritten(file, hcl, newer) : hcl;
+            if (older.equals(hcl)) {
+                JobSpec fitted = rewrite == Rewrite.ALWAYS
+                        ? NewerJob.withoutNewerNeeds(spec, JobModel.of(spec, file.name(), file.hcl()), newer::add)
+                        : spec;
+                return new AdaptedJob(
+                        file,
+                        fitted,
+                        new Substitutes(false, madeUp, notChecked).and(NewerJob.substitutes(newer)),
+                        unset);
+            }
+            hcl = older;
         }
+    }
+
+    private static String rewritten(JobFile file, String hcl, List<NewerSyntax.Use> uses) {
+        NewerSyntax syntax = new NewerSyntax(hcl);
+        if (!syntax.mistakes.isEmpty()) {
+            throw new JobFileException(
+                    syntax.mistakes.stream().map(one -> file.name() + ":" + one).collect(Collectors.joining("\n")));
+        }
+        uses.addAll(syntax.uses);
+        return syntax.rewritten();
     }
 
     /** Nomad says if its old parser takes a file. That also takes a text with a wrong expression, by not evaluating it. */

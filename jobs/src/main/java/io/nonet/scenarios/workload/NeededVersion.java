@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
 import io.nonet.jobs.internal.outline.HclOutline;
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
@@ -46,7 +48,7 @@ final class NeededVersion {
     JobFileException explain(JobFileException refusal, String hcl) {
         String message = Story.reason(refusal);
         List<Use> uses = new ArrayList<>();
-        for (HclOutline.Entry entry : HclOutline.of(hcl)) {
+        for (HclOutline.Entry entry : HclOutline.of(NewerJob.mayExplain(message) ? hcl : "")) {
             settings(Kind.BLOCK, Kind.ATTRIBUTE)
                     .filter(setting -> setting.name().equals(entry.name()))
                     .forEach(setting ->
@@ -69,6 +71,14 @@ final class NeededVersion {
                     .forEach(setting -> uses.add(new Use(
                             setting.versions(),
                             task.settings().get().origin().locate("task " + task.name() + ": " + words(setting))))));
+        }
+        for (TemplateBlock template : job.templates()) {
+            template.content()
+                    .get()
+                    .syntax()
+                    .newerFunctions()
+                    .forEach((name, range) ->
+                            uses.add(new Use(range, template.origin().locate("the function " + name))));
         }
         List<String> datacenters = job.datacenters();
         if (!datacenters.isEmpty() && datacenters.stream().allMatch(name -> name.contains("*"))) {
@@ -121,12 +131,8 @@ final class NeededVersion {
                 .filter(use -> !versions.stream().allMatch(use.accepted()::contains))
                 .map(use -> "\n  - " + use.where() + " needs Nomad " + inWords(use.accepted()))
                 .collect(Collectors.joining());
-        String remedy = VersionFacts.suggestedNomad().stream()
-                .filter(version -> uses.stream().allMatch(use -> use.accepted().contains(version)))
-                .findFirst()
-                .map(version -> "launch the cluster with --nomad " + version
-                        + ", or with the version that you run. To choose it once," + " write versions: {nomad: "
-                        + version + "} into nonet.yaml.")
+        String remedy = accepting(uses.stream().map(Use::accepted).toList())
+                .map(version -> MadeUp.versionChoice(version) + ".")
                 .orElse("remove these, or the older settings that newer versions refuse.");
         return refused.isEmpty()
                 ? Optional.empty()
@@ -134,7 +140,14 @@ final class NeededVersion {
                         + refused + "\n  What to do: " + remedy);
     }
 
-    private static String inWords(VersionRange range) {
+    /** The oldest release to suggest that is in all these ranges. */
+    static Optional<String> accepting(List<VersionRange> ranges) {
+        return VersionFacts.suggestedNomad().stream()
+                .filter(version -> ranges.stream().allMatch(range -> range.contains(version)))
+                .findFirst();
+    }
+
+    static String inWords(VersionRange range) {
         return range.text().replaceFirst(">= (.*)", "$1 or newer").replace("< ", "older than ");
     }
 

@@ -7,6 +7,7 @@ import io.nonet.jobs.internal.model.PortBlock;
 import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.model.ProxyBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
@@ -30,6 +31,11 @@ final class Obstacles {
             found.add(ofUnset(job.unset()));
         }
         found.addAll(unsupported(model));
+        if (!job.substitutes().standIns()) {
+            job.substitutes().notChecked().stream()
+                    .filter(gap -> MadeUp.neededVersion(gap).isPresent())
+                    .forEach(gap -> found.add(gap + ". --stand-ins tests the file without it"));
+        }
         if (job.substitutes().standIns() && !topology.offline()) {
             found.add("stand-ins need a cluster that is offline; launch it with --offline");
         }

@@ -67,7 +67,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException if the file is wrong, or the clients cannot run the job
      */
     public static PlannedJob plan(Cluster cluster, JobFile file) {
-        return plan(cluster, AdaptedJob.of(file, one -> one.parse(cluster)), List.of());
+        return plan(cluster, AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster)), List.of());
     }
 
     /**
@@ -76,7 +76,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
      * @throws JobFileException also if the job has a batch type, or gets no allocation
      */
     public static PlannedJob planLasting(Cluster cluster, JobFile file) {
-        AdaptedJob job = AdaptedJob.of(file, one -> one.parse(cluster));
+        AdaptedJob job = AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster));
         requireLongRunning(file, job.spec());
         return requireAllocations(file, plan(cluster, job, List.of()));
     }

@@ -45,23 +45,26 @@ class JobOnVersionsTest {
     void aRefusedFileIsToldItsVersion(String body, String without, String with, String suggested) {
         String hcl = "job \"shop\" {\n" + body + "\n}";
 
-        assertThat(explained(without, "no", hcl)).startsWith("no").contains("line 2", without, "--nomad " + suggested);
-        assertThat(explained(with, "no", hcl)).isEqualTo("no");
+        assertThat(explained(without, "Unsupported block type", hcl))
+                .startsWith("Unsupported block type")
+                .contains("line 2", without, "--nomad " + suggested);
+        assertThat(explained(with, "Unsupported block type", hcl)).isEqualTo("Unsupported block type");
     }
 
     @Test
     void suggestsAVersionThatHasAllSettings() {
         String hcl = "job \"shop\" {\nui {}\ngroup \"g\" {\nservice {\nweights {}\n}\n}\n}";
 
-        assertThat(explained("1.6.3", "no", hcl)).contains("ui in job", "weights in service", "--nomad 1.9.7");
-        assertThat(explained("1.6.3", "no", "job \"a\" {\nvault_token = 1\nsecret {}\n}"))
+        assertThat(explained("1.6.3", "Unsupported block type", hcl))
+                .contains("ui in job", "weights in service", "--nomad 1.9.7");
+        assertThat(explained("1.6.3", "Unsupported block type", "job \"a\" {\nvault_token = 1\nsecret {}\n}"))
                 .doesNotContain("--nomad");
     }
 
     @Test
     void aBlockInTheWrongPlaceNeedsNoOtherVersion() {
-        assertThat(explained("1.6.3", "no", "job \"shop\" {\ndisconnect {}\nmeta {\nui = 1\n}\n}"))
-                .isEqualTo("no");
+        assertThat(explained("1.6.3", "Unsupported block type", "job \"shop\" {\ndisconnect {}\nmeta {\nui = 1\n}\n}"))
+                .isEqualTo("Unsupported block type");
     }
 
     @Test

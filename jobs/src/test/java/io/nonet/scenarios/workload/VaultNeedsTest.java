@@ -82,15 +82,6 @@ class VaultNeedsTest {
         assertThat(notes).isNotEmpty();
     }
 
-    @Test
-    void aRoleBecomesAPolicyUnlessItsBlockHasSome() {
-        String file = "meta { role = \"x\" }\nvault { role = var.a }\nvault {\r\nrole = \"b\"\r\npolicies = []\r\n}";
-
-        assertThat(NewerVaultBlock.forOlderNomad(file, "An argument named \"role\" is not expected"))
-                .isEqualTo(file.replace("role = var.a", "policies = [var.a]").replace("role = \"b\"", ""));
-        assertThat(NewerVaultBlock.forOlderNomad(file, "Unset variable")).isEqualTo(file);
-    }
-
     private VaultNeeds read(String text) throws IOException {
         return VaultNeeds.NONE.withSecrets(Files.writeString(folder.resolve("secrets"), text));
     }

@@ -117,7 +117,7 @@ public final class Pipeline implements AutoCloseable {
         JobResults results = new JobResults(list, false);
         ReadJob job = readOne();
         Instant began = host.clock().instant();
-        TrialOutcome outcome = fitAndRun(job, List.of(), tell);
+        TrialOutcome outcome = fitAndRun(job, false, tell);
         results.tried(job, outcome, Duration.between(began, host.clock().instant()));
         return results;
     }
@@ -158,14 +158,14 @@ public final class Pipeline implements AutoCloseable {
 
     public Mending mendOne() {
         ReadJob job = readOne();
-        return new Mending(job.request(), copy -> fitAndRun(job.with(copy), List.of("--fix"), any -> {}));
+        return new Mending(job.request(), copy -> fitAndRun(job.with(copy), true, any -> {}));
     }
 
-    private TrialOutcome fitAndRun(ReadJob job, List<String> moreWords, Consumer<TrialOutcome> tell) {
+    private TrialOutcome fitAndRun(ReadJob job, boolean isForFix, Consumer<TrialOutcome> tell) {
         job.cluster().requireNodes(job.request().selection());
         FittedJob fitted;
         try {
-            fitted = fit(job, parse(job), moreWords);
+            fitted = fit(job, parse(job), isForFix ? List.of("--fix") : List.of());
         } catch (RuntimeException e) {
             boolean isOfCluster = job.cluster().running().isPresent() && ErrorKind.of(e) != ErrorKind.BUG;
             if (!(e instanceof JobFileException || isOfCluster)) {
@@ -178,7 +178,8 @@ public final class Pipeline implements AutoCloseable {
         job.cluster()
                 .fitting()
                 .announce(fitted.cluster(), job.request().files().get(0).name());
-        return new TrialRunner(host, frontend, fitted).run(tell);
+        TrialRunner runner = new TrialRunner(host, frontend, fitted);
+        return (isForFix ? runner : runner.withoutNeedlessRepeats()).run(tell);
     }
 
     private List<ReadJob> readAll(JobResults results) {

@@ -47,7 +47,9 @@ public record OwnJobScenario(Cluster cluster, Story story, Random random) implem
     @DisplayName("your job survives a killed task and a drain, or completes its work")
     void survivesOrCompletes() {
         JobFile file = JobSettings.read().orElseGet(() -> JobFile.shipped("web"));
-        AdaptedJob job = step("read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster)));
+        AdaptedJob job = step(
+                "read job file " + file.name(),
+                () -> AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster)));
         TrialRequest request = new TrialRequest.Builder(List.of(file))
                 .selection(Selection.of(
                         job.model().isBatch()

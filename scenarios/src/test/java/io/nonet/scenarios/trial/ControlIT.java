@@ -16,8 +16,11 @@ import io.nonet.scenarios.SmallTopology;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.PlannedJob;
+import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.trial.internal.disturb.Disturber;
+import io.nonet.trial.internal.run.ControlRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,6 +63,20 @@ class ControlIT {
         assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.FAILED);
         assertThat(result.findings("control-passed")).hasSize(1);
         assertThat(cluster.timeline().snapshot().values(JobTried.class)).isEqualTo(result.disturbances());
+    }
+
+    @Test
+    void theDisturbancesThatAFileCallsForHaveTheirControl(Cluster cluster) {
+        RunningJob job = RunningJob.run(cluster, job("api", 1).file().parse(cluster));
+        List<Disturbance> calledFor = List.of(
+                Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.CHANGED_KEY, Disturbance.LOST_ARTIFACTS);
+
+        ControlRun.requireSoundJobsSurvive(job, calledFor, "It has failed.");
+
+        assertThat(calledFor).allMatch(one -> Disturber.of(one).hasControl());
+        assertThat(cluster.timeline().snapshot().values(Step.class))
+                .filteredOn(step -> step.description().startsWith("control: "))
+                .hasSizeGreaterThanOrEqualTo(calledFor.size());
     }
 
     @Test

@@ -56,7 +56,7 @@ public record DryRun(
             JobFile file, Machine machine, Topology topology, Function<List<AdaptedJob>, FittedCluster> fit) {
         AdaptedJob job;
         try {
-            job = AdaptedJob.of(file, one -> one.parse(machine, topology));
+            job = AdaptedJob.of(file, topology, one -> one.parse(machine, topology));
         } catch (JobFileException e) {
             return refused(file.name(), file.withoutSecrets(Story.reason(e)));
         }

@@ -151,6 +151,11 @@ final class Statement {
         return isBlock() && name.equals("dynamic");
     }
 
+    /** The block that has its statements: itself, unless it is {@code dynamic}. */
+    Statement content() {
+        return isDynamic() ? named("content").stream().findFirst().orElse(this) : this;
+    }
+
     Optional<Statement> attribute(String wanted) {
         return named(wanted).stream().filter(one -> !one.isBlock()).findFirst();
     }

@@ -18,17 +18,11 @@ import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds what keeps a job from ever starting, although Nomad accepts it. Each text begins with its line. */
 public final class FileMistakes {
-    /** {@code SignalLookup} of consul-template on Unix, with the two that only older versions have. */
-    private static final List<String> SIGNALS = List.of("""
-        SIGNULL SIGABRT SIGALRM SIGBUS SIGCHLD SIGCONT SIGFPE SIGHUP SIGILL SIGINT SIGIO SIGIOT SIGKILL SIGPIPE SIGPROF SIGQUIT SIGSEGV
-        SIGSTOP SIGSYS SIGTERM SIGTRAP SIGTSTP SIGTTIN SIGTTOU SIGURG SIGUSR1 SIGUSR2 SIGWINCH SIGXCPU SIGXFSZ""".split("\\s+", -1));
-
     private final JsonNode json;
     private final JobModel job;
     private final boolean knowsAllNames;
@@ -45,7 +39,10 @@ public final class FileMistakes {
         boolean areKnown = topology.allVersions().stream()
                 .allMatch(versions -> new VersionRange(">= " + versions.nomad().replaceFirst("[-+].*", ""))
                         .contains(VersionFacts.newestRead(Agent.NOMAD)));
-        return new FileMistakes(spec, job, areKnown).all();
+        return Stream.concat(
+                        new FileMistakes(spec, job, areKnown).all().stream(),
+                        new LaterChanges(spec, job).mistakesOn(topology).stream())
+                .toList();
     }
 
     /** The options in a task's {@code config} that its driver is not known to have. */
@@ -64,7 +61,7 @@ public final class FileMistakes {
                     .filter(task -> task.settings().get().hasEmptyImage())
                     .forEach(task -> found.add(task.origin()
                             .locate("task " + task.name() + " has an empty image, or one with an empty part")));
-            group.tasks().forEach(task -> found.addAll(inSignals(task)));
+            found.addAll(ClientNames.signalsIn(group, json));
             for (TemplateBlock template : group.templates()) {
                 inText(template.content().get())
                         .ifPresent(mistake -> found.add(template.origin()
@@ -74,28 +71,14 @@ public final class FileMistakes {
         return found;
     }
 
-    /** Nomad places a task only on a client that has all its signals. */
-    private static List<String> inSignals(TaskBlock task) {
-        return Stream.concat(
-                        Stream.of(task.killSignal()),
-                        task.templates().stream()
-                                .filter(template -> template.changeMode().equals("signal"))
-                                .map(TemplateBlock::changeSignal))
-                .filter(signal -> !signal.isEmpty()
-                        && !signal.contains(TemplateData.PLACEHOLDER)
-                        && !SIGNALS.contains(signal.toUpperCase(Locale.ROOT)))
-                .map(signal -> task.origin()
-                        .locate("task " + task.name() + " has the signal \"" + VisibleText.of(signal)
-                                + "\", which no client knows" + Typos.suggestion(signal, SIGNALS)))
-                .toList();
-    }
-
-    /** Those in the drivers of tasks and in their settings, which stand-ins replace. */
+    /** Those in the drivers of tasks, in their settings and in their files, which stand-ins replace. */
     public List<String> inDrivers() {
         List<String> found = new ArrayList<>();
         for (GroupBlock group : job.groups()) {
             PortLabels ports = new PortLabels(group);
+            found.addAll(ClientNames.othersIn(group, json));
             for (TaskBlock task : group.tasks()) {
+                found.addAll(Destinations.mistakesIn(task, json));
                 String driver = "the driver \"" + VisibleText.of(task.driver()) + "\" of task " + task.name() + " ";
                 if (Typos.meant(task.driver(), DriverOptions.DRIVERS).isPresent()
                         || !task.driver().matches("[\\w.-]*")) {

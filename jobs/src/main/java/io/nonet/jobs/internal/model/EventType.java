@@ -26,6 +26,7 @@ public enum EventType {
     TEMPLATE_FAILED(".*", "^Template failed"),
     /** By {@code processScript} in {@code taskrunner/template/template.go} of Nomad 1.6.3. */
     FAILED_SCRIPT(".*", "(?s)^Template (failed to run script|ran script .* but it exited)"),
+    FAILED_SIGNAL(".*", "^Template failed to send signal"),
     SCRIPT_WITHOUT_TASK(".*", "exec operation"),
     STARTED("Started"),
     SIGNAL("Signaling"),

@@ -35,13 +35,7 @@ record ServiceReader(String jobId, String jobName, String group) {
         Optional<ProxyBlock.Kind> kind = Stream.of(ProxyBlock.Kind.values())
                 .filter(one -> settings(service, one).exists())
                 .findFirst();
-        String given = service.text("Name");
-        // In the mesh the servers replace these, too.
-        String name = name(
-                kind.isEmpty()
-                        ? given
-                        : given.replace("${NOMAD_JOB_NAME}", jobName).replace("${NOMAD_GROUP_NAME}", group),
-                task);
+        String name = name(service.text("Name"), task);
         return new ServiceBlock(
                 service.origin(),
                 jobId,
@@ -77,6 +71,11 @@ record ServiceReader(String jobId, String jobName, String group) {
         return given.replace("${JOB}", jobName)
                 .replace("${TASKGROUP}", group)
                 .replace("${TASK}", owner)
+                // The client replaces these, in the same way for all instances.
+                .replace("${NOMAD_JOB_NAME}", jobName)
+                .replace("${NOMAD_JOB_ID}", jobId)
+                .replace("${NOMAD_GROUP_NAME}", group)
+                .replace("${NOMAD_TASK_NAME}", task.orElse("${NOMAD_TASK_NAME}"))
                 .replace("${BASE}", jobName + "-" + group + "-" + owner);
     }
 

@@ -12,26 +12,37 @@ import java.util.Optional;
  * @param isHcl1 whether Nomad's old parser reads it
  * @param secrets more texts to hide: a job may have the secrets of others, from a file or from a command that renders it
  */
-public record Reading(Optional<FileScope> scope, boolean isHcl1, Hidden<List<String>> secrets, OwnBuilds builds) {
-    public static final Reading USUAL = new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE);
+public record Reading(
+        Optional<FileScope> scope,
+        boolean isHcl1,
+        Hidden<List<String>> secrets,
+        OwnBuilds builds,
+        boolean isVersionChosen) {
+    public static final Reading USUAL =
+            new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE, false);
 
     public FileScope scopeOf(Path jobFile) {
         return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));
     }
 
     public Reading in(FileScope other) {
-        return new Reading(Optional.of(other), isHcl1, secrets, builds);
+        return new Reading(Optional.of(other), isHcl1, secrets, builds, isVersionChosen);
     }
 
     public Reading asHcl1() {
-        return new Reading(scope, true, secrets, builds);
+        return new Reading(scope, true, secrets, builds, isVersionChosen);
     }
 
     public Reading hiding(List<String> texts) {
-        return new Reading(scope, isHcl1, Hidden.of(texts), builds);
+        return new Reading(scope, isHcl1, Hidden.of(texts), builds, isVersionChosen);
     }
 
     public Reading with(OwnBuilds other) {
-        return new Reading(scope, isHcl1, secrets, other);
+        return new Reading(scope, isHcl1, secrets, other, isVersionChosen);
+    }
+
+    /** Says whether the user has chosen Nomad's version, even if that is the default one. */
+    public Reading withVersionChosen(boolean isChosen) {
+        return new Reading(scope, isHcl1, secrets, builds, isChosen);
     }
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.standin;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
@@ -32,6 +33,11 @@ record StandInNetwork(JobEditor editor, Consumer<String> change) {
             change.accept("the usual Envoy in Docker for " + service);
             editor.at(task).remove(List.of("Config", "Driver", "User"));
         });
+        if (service.proxy().filter(ProxyBlock::isTransparent).isPresent()) {
+            change.accept("an ordinary sidecar in place of the transparent proxy of " + service);
+            editor.at(service.origin()).findParents("TransparentProxy").forEach(proxy -> ((ObjectNode) proxy)
+                    .remove("TransparentProxy"));
+        }
         if (service.hasAddress()) {
             change.accept("the address of a stand-in for " + service);
             editor.at(service.origin()).remove("Address");

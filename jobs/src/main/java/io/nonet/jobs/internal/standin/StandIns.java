@@ -82,6 +82,7 @@ public final class StandIns {
         this.isMadeUp = isMadeUp;
         job = JobModel.of(given);
         editor = new JobEditor(given);
+        StandInPlatform.adapt(job, editor, changes::add);
         List<List<String>> prepared = job.groups().stream().map(this::prepare).toList();
         // The ports of a stand-in depend on the drivers, networks and checks as they are now.
         List<GroupBlock> groups = JobModel.of(editor.spec()).groups();

@@ -1,14 +1,17 @@
 package io.nonet.jobs.internal.template;
 
 import io.nonet.jobs.internal.template.Lexer.Token;
+import io.nonet.topology.VersionRange;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Finds the errors for which Go's parser refuses a template, as far as they are certain. It says nothing of the arguments of functions. */
@@ -25,12 +28,26 @@ public final class TemplateSyntax {
             spew_printf spew_sdump spew_sprintf split splitToMap subtract timestamp toJSON toJSONPretty toLower toTOML toTitle
             toUnescapedJSON toUnescapedJSONPretty toUpper toYAML tree trim trimPrefix trimSpace trimSuffix urlquery writeToFile""".split("\\s+", -1));
 
+    /** The first Nomad with each function that the default version lacks. */
+    private static final Map<String, String> NEWER = Map.of(
+            "hmacSHA256Hex",
+            "1.7",
+            "peerings",
+            "1.7.6",
+            "byPort",
+            "1.8.2",
+            "partitions",
+            "1.8.2",
+            "exportedServices",
+            "1.8.2",
+            "importedServices",
+            "1.11.2");
+
     private static final Set<String> OPENING = Set.of("if", "range", "with", "define", "block");
-    private static final Pattern NO_FUNCTION =
-            Pattern.compile("else|end|template|break|continue|true|false|nil|sprig_\\w+");
+    private static final Pattern NO_FUNCTION = Pattern.compile("else|end|template|break|continue|true|false|nil");
 
     private final String text;
-    private final Set<String> unknown = new LinkedHashSet<>();
+    private final Set<String> functions = new LinkedHashSet<>();
     private final Set<String> variables = new HashSet<>(Set.of("$"));
     private final Deque<Token> open = new ArrayDeque<>();
     private Optional<String> error = Optional.empty();
@@ -49,7 +66,23 @@ public final class TemplateSyntax {
     }
 
     public List<String> unknownFunctions() {
-        return List.copyOf(unknown);
+        return functions.stream()
+                .filter(name -> !FUNCTIONS.contains(name) && !name.matches("sprig_\\w+"))
+                .toList();
+    }
+
+    /** All that it calls. */
+    public List<String> functions() {
+        return List.copyOf(functions);
+    }
+
+    /** Those that the default version of Nomad lacks, with the versions that have them. */
+    public Map<String, VersionRange> newerFunctions() {
+        Map<String, VersionRange> found = new TreeMap<>();
+        functions.stream()
+                .filter(NEWER::containsKey)
+                .forEach(name -> found.put(name, new VersionRange(">= " + NEWER.get(name))));
+        return found;
     }
 
     private void read(List<Token> action) {
@@ -88,9 +121,8 @@ public final class TemplateSyntax {
             wrong("the undefined variable " + word, token.start());
         } else if (Character.isLetter(first)
                 && !OPENING.contains(word)
-                && !NO_FUNCTION.matcher(word).matches()
-                && !FUNCTIONS.contains(word)) {
-            unknown.add(word);
+                && !NO_FUNCTION.matcher(word).matches()) {
+            functions.add(word);
         }
     }
 

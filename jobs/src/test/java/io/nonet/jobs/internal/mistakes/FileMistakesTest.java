@@ -6,7 +6,9 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.testing.TestingJob;
+import io.nonet.topology.Agent;
 import io.nonet.topology.JobSetting;
+import io.nonet.topology.Topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,9 @@ class FileMistakesTest {
         'Tasks':[{'KillSignal':'SIGINT','Templates':[{'ChangeMode':'signal','ChangeSignal':'sighup'}]}] |
         'Tasks':[{'Templates':[{'ChangeMode':'restart','ChangeSignal':'unused'}]}]                      |
         'Tasks':[{'Templates':[{'ChangeMode':'signal','ChangeSignal':'SIGHPU'}]}]                       | SIGHPU
+        'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'KillSignal':'TERM'}}}]              | TERM
+        'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'Driver':'dokcer'}}}]                | dokcer
+        'Networks':[{'Mode':'brigde'}]                                                                  | brigde
         'Tasks':[{'KillSignal':'TERM'}]                                                                 | TERM
         'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'Config':{'tty':true}}}}]            |
         'Services':[{'Connect':{'SidecarService':{},'SidecarTask':{'Config':{'imgae':'a'}}}}]           | imgae
@@ -111,6 +116,50 @@ class FileMistakesTest {
                         .names())
                 .contains("restart")
                 .doesNotContain("tty");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        'Artifacts':[{'GetterMode':'file','RelativeDest':'local/'}]                | local/
+        'Artifacts':[{'GetterMode':'file','RelativeDest':'local/a'}]               |
+        'Artifacts':[{'GetterMode':'any','RelativeDest':'local/'}]                 |
+        'Artifacts':[{'GetterSource':'htps://a/b'}]                                | htps
+        'Artifacts':[{'GetterSource':'git::ssh://a/b'}]                            |
+        'Templates':[{'DestPath':'${NOMAD_SECRETS_DIR}'}]                          | SECRETS
+        'Templates':[{'DestPath':'${NOMAD_ALLOC_DIR}/data'}]                       | data
+        'Templates':[{'DestPath':'local/a'},{'DestPath':'local/a/b'}]              | local/a
+        'Templates':[{'DestPath':'local/a'},{'DestPath':'local/ab'}]               |
+        'Vault':{'ChangeMode':'signal','ChangeSignal':'HUP'}                       | HUP
+        'VolumeMounts':[{'Destination':'data'}]                                    | data
+        'VolumeMounts':[{'Destination':'${NOMAD_ALLOC_DIR}/a'}]                    |
+        'Config':{'image':'a','volumes':['local/a:etc/a']}                         | etc/a
+        'Config':{'image':'a','volumes':['local/a:/a:ro','c:/a:c:/a']}             |
+        'Config':{'image':'a','mount':[{'type':'bnid','target':'/a'}]}             | bnid
+        'Config':{'image':'example/Web:1'}                                         | image
+        'Config':{'image':'Hub.example/web:1-Final'}                               |
+        'Config':{'image':'a','network_mode':'hots'}                               | hots
+        'Config':{'image':'a','network_mode':'ghost','logging':[{'type':'loki'}]}  |
+        """)
+    void findsNamesAndDestinationsThatNoClientCanUse(String task, @Nullable String word) {
+        String config = task.startsWith("'Config'") ? "" : "'Config':{'image':'a'},";
+
+        assertNames(word, mistakes("'Tasks':[{'Name':'t','Driver':'docker'," + config + task + "}]", true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sprig_env, 1.10.1, 0, 1",
+        "sprig_env, 1.10.2, 1, 1",
+        "sprig_upper, 1.10.2, 0, 0",
+        "executeTemplate, 1.9.4, 1, 1"
+    })
+    void aRemovedFunctionIsACaveatUntilItsVersionIsChosen(String function, String nomad, int mistakes, int caveats) {
+        JobSpec job = TestingJob.job(
+                "{'Name':'g','Tasks':[{'Name':'t','Templates':[{'EmbeddedTmpl':'{{ " + function + " `a` }}'}]}]}");
+
+        assertThat(FileMistakes.of(job, JobModel.of(job), Topology.nineNodes().withVersion(Agent.NOMAD, nomad)))
+                .hasSize(mistakes);
+        assertThat(new LaterChanges(job, JobModel.of(job)).caveats(any -> true)).hasSize(caveats);
     }
 
     private static String task(String driver, String config) {

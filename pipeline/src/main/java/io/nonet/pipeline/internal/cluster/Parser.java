@@ -58,7 +58,7 @@ public final class Parser implements AutoCloseable {
     /** The job of one file, whether it is valid or not. */
     public AdaptedJob read(JobFile file, Topology base) {
         try {
-            return AdaptedJob.of(file, one -> one.parse(lone.machine(), base));
+            return AdaptedJob.of(file, base, one -> one.parse(lone.machine(), base));
         } catch (JobFileException e) {
             throw new JobFileException(file.withoutSecrets(Story.reason(e)));
         }

@@ -21,6 +21,7 @@ import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.host.InputFile;
+import io.nonet.scenarios.workload.JobFile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
@@ -224,6 +225,11 @@ public final class TopologyChoice {
                 || !versions(agent).isEmpty();
     }
 
+    /** A job file that knows whether its version of Nomad was chosen. */
+    public JobFile mark(JobFile job) {
+        return job.withReading(job.reading().withVersionChosen(chooses(Agent.NOMAD)));
+    }
+
     /**
      * The topology to launch: the file's, else nine nodes, with what the options choose.
      *
@@ -271,7 +277,8 @@ public final class TopologyChoice {
             words.add("--vault=" + launched.vaultVersion());
         }
         for (Agent agent : launched.agents()) {
-            words.addAll(words(agent, file.isPresent() ? versions(agent, launched) : versions(agent)));
+            words.addAll(words(
+                    agent, file.isPresent() && mayName(agent, launched) ? versions(agent, launched) : versions(agent)));
         }
         return words;
     }
@@ -284,11 +291,20 @@ public final class TopologyChoice {
         List<String> words = new ArrayList<>(
                 !settings.has(CONFIG) ? List.of("--config", file.get().path().toString()) : List.of());
         for (Agent agent : launched.agents()) {
-            if (given(agent).stream().allMatch(version -> version.contains("=")) && !hasOwnProgram(agent)) {
+            if (given(agent).stream().allMatch(version -> version.contains("="))
+                    && !hasOwnProgram(agent)
+                    && mayName(agent, launched)) {
                 words.addAll(words(agent, versions(agent, launched)));
             }
         }
         return words;
+    }
+
+    /** To name Nomad's default version would choose it, and newer syntax would be refused. */
+    private boolean mayName(Agent agent, Topology launched) {
+        return agent != Agent.NOMAD
+                || chooses(agent)
+                || !versions(agent, launched).equals(List.of(Versions.DEFAULT.nomad()));
     }
 
     private static List<String> words(Agent agent, List<String> versions) {

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.findings;
 
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.JobTried.Advice;
@@ -65,8 +66,18 @@ record JobFindings(
         return all.with(first(
                 FindingType.CHANGE_NOT_CHECKED,
                 "",
-                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: "
-                        + FindingType.plain(FindingType.CHANGE_NOT_CHECKED.remedy())));
+                "The job has changed, and was not checked. " + why.get() + "\nWhat to do: " + remedy(report)));
+    }
+
+    private static String remedy(JobReport unchecked) {
+        if (unchecked.whyNotTried().isPresent()) {
+            return "Add --render, or exclude the file, with a reason.";
+        }
+        return unchecked.findings().stream()
+                .flatMap(one -> MadeUp.neededVersion(one.text()).stream())
+                .findFirst()
+                .map(version -> "It needs another Nomad. " + MadeUp.versionChoice(version) + ".")
+                .orElse("Fix what was accepted, or exclude the file, with a reason.");
     }
 
     JobReport notTried(String why) {

@@ -1,8 +1,10 @@
 package io.nonet.pipeline.internal.init;
 
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.observe.internal.FindingType;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a job file has shown.
@@ -23,5 +25,20 @@ record Examined(
         obstacles = List.copyOf(obstacles);
         lacks = List.copyOf(lacks);
         notes = List.copyOf(notes);
+    }
+
+    static Examined unrendered(String path, Rendering rendering) {
+        return new Examined(path, Optional.of(rendering), FindingType.NOT_CHECKED, List.of(), List.of(), List.of());
+    }
+
+    boolean isUnrendered() {
+        return finding == FindingType.NOT_CHECKED;
+    }
+
+    /** Of Nomad, for some of its settings. */
+    Optional<String> neededVersion() {
+        return Stream.concat(obstacles.stream(), lacks.stream())
+                .flatMap(text -> MadeUp.neededVersion(text).stream())
+                .findFirst();
     }
 }

@@ -2,16 +2,22 @@ package io.nonet.pipeline.internal.init;
 
 import io.nonet.jobs.internal.render.Program;
 import io.nonet.jobs.internal.render.Recipe;
+import io.nonet.jobs.internal.settings.Key;
+import io.nonet.jobs.internal.standin.MadeUp;
+import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.YamlText;
+import io.nonet.topology.VersionNumber;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -37,8 +43,8 @@ public final class FirstFile {
               # With this line a single instance may be down, if it comes back by itself and with its data.
               # recovery: true
 
-            jobs:
-            """.formatted(SCHEMA);
+            %sjobs:
+            """;
 
     /** Such names say nothing without their folder. */
     private static final Set<String> COMMON_NAMES =
@@ -49,6 +55,8 @@ public final class FirstFile {
     private final List<Examined> files;
     private final Map<String, Rendering> families;
     private final List<String> folders;
+    private final List<String> ignored;
+    private final Map<Key, String> versions;
     private final Map<String, String> environment;
 
     /**
@@ -59,10 +67,14 @@ public final class FirstFile {
             List<Examined> files,
             Map<String, Rendering> families,
             List<String> folders,
+            List<String> ignored,
+            Map<Key, String> versions,
             Map<String, String> environment) {
         this.files = files;
         this.families = families;
         this.folders = folders;
+        this.ignored = ignored;
+        this.versions = versions;
         this.environment = environment;
     }
 
@@ -70,7 +82,7 @@ public final class FirstFile {
         Set<String> used = new HashSet<>();
         Map<String, Long> shortNames =
                 files.stream().collect(Collectors.groupingBy(file -> shortName(file.path()), Collectors.counting()));
-        StringBuilder text = new StringBuilder(HEAD);
+        StringBuilder text = new StringBuilder(HEAD.formatted(SCHEMA, beforeTheJobs()));
         for (Examined file : files) {
             String name = shortNames.getOrDefault(shortName(file.path()), 0L) == 1
                     ? shortName(file.path())
@@ -88,6 +100,29 @@ public final class FirstFile {
             text.append("  " + unusedName("new-jobs", used) + ":\n    each: " + YamlText.of(folders) + "\n");
         }
         return text.toString();
+    }
+
+    private String beforeTheJobs() {
+        String chosen = versions.entrySet().stream()
+                .map(one -> one.getKey().name() + ": " + YamlText.of(one.getValue()))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return (versions.isEmpty()
+                        ? neededVersion()
+                                .map(version ->
+                                        "# Some settings need a newer Nomad. This line chooses one:\n# versions: {nomad: "
+                                                + version + "}\n")
+                                .orElse("")
+                        : "versions: {" + chosen + "}\n")
+                + (ignored.isEmpty()
+                        ? ""
+                        : "exclude:\n  - files: " + YamlText.of(ignored) + "\n    reason: Git ignores them.\n");
+    }
+
+    private Optional<String> neededVersion() {
+        return files.stream()
+                .flatMap(file -> file.neededVersion().stream())
+                .max(Comparator.comparing(VersionNumber::of));
     }
 
     private static String unusedName(String wanted, Set<String> used) {
@@ -176,9 +211,11 @@ public final class FirstFile {
 
     /** What is missing, and last how many jobs are checked, in sentences. */
     public List<String> summary() {
-        List<Examined> checked =
-                files.stream().filter(file -> file.obstacles().isEmpty()).toList();
-        int cannotRun = files.size() - checked.size();
+        List<Examined> checked = files.stream()
+                .filter(file -> file.obstacles().isEmpty() && !file.isUnrendered())
+                .toList();
+        long unrendered = files.stream().filter(Examined::isUnrendered).count();
+        long cannotRun = files.size() - checked.size() - unrendered;
         long lacking = checked.stream().filter(file -> !file.lacks().isEmpty()).count();
         long madeUp = recipes(checked)
                 .filter(recipe -> !recipe.placeholders().isEmpty())
@@ -189,6 +226,21 @@ public final class FirstFile {
         }
         if (cannotRun > 0) {
             lines.add("  " + cannotRun + " of them cannot run yet. The file accepts that for now.");
+        }
+        neededVersion()
+                .ifPresent(version -> lines.add("  Settings in "
+                        + Phrases.count(
+                                files.stream()
+                                        .filter(file -> file.neededVersion().isPresent())
+                                        .count(),
+                                "job") + " need another Nomad, and were not checked. " + MadeUp.versionChoice(version)
+                        + "."));
+        if (unrendered > 0) {
+            lines.add("  Not rendered: " + Phrases.count(unrendered, "template")
+                    + ". The file has the commands, which nonet try will run.");
+        }
+        if (!ignored.isEmpty()) {
+            lines.add("  Left out, since Git ignores them: " + VisibleText.of(Phrases.some(ignored)) + ".");
         }
         for (Program program : Program.values()) {
             long needing =

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Parallel;
 import io.nonet.jobs.internal.render.TemplateLanguage;
+import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
+import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.junit.Story;
 import io.nonet.observe.VisibleText;
 import io.nonet.observe.internal.FindingType;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Examines the job files of a repository, and renders those that are templates. */
@@ -57,28 +60,49 @@ public final class Survey {
     /**
      * Has Nomad read the files.
      *
-     * @param files absolute
-     * @param folders absolute; those that were searched, in which new files will count
+     * @param mayRender gets the names of the templates before any runs
      */
-    public static FirstFile of(Host host, List<Path> files, List<Path> folders) {
-        Settings ignoringFiles = Settings.NONE.with(TopologyKeys.NO_CONFIG, "true");
-        JobCluster cluster = new JobCluster(host, ignoringFiles, new TopologyChoice(host, ignoringFiles));
+    public static FirstFile of(
+            Host host, FoundFiles found, Map<Key, String> versions, Predicate<List<String>> mayRender) {
+        Settings settings = Settings.NONE.with(TopologyKeys.NO_CONFIG, "true");
+        for (Map.Entry<Key, String> version : versions.entrySet()) {
+            settings = settings.with(version.getKey(), version.getValue());
+        }
+        JobCluster cluster = new JobCluster(host, settings, new TopologyChoice(host, settings));
         Topology base = cluster.choice().topology();
         Topology offline = base.toBuilder().offline(true).build();
+        host.buildNonDefaultImages(base);
         try (Parser parser = new Parser(host, base)) {
             return new Survey(
                             host,
-                            file -> parser.examine(List.of(file), base, cluster).get(0),
+                            file -> parser.examine(List.of(cluster.choice().mark(file)), base, cluster)
+                                    .get(0),
                             file -> parser.examine(
-                                            List.of(file.withNeeds(JobNeeds.NONE.withStandIns())), offline, cluster)
+                                            List.of(cluster.choice()
+                                                    .mark(file)
+                                                    .withNeeds(JobNeeds.NONE.withStandIns())),
+                                            offline,
+                                            cluster)
                                     .get(0))
-                    .firstFile(files, folders);
+                    .firstFile(found, versions, mayRender);
         }
     }
 
-    FirstFile firstFile(List<Path> files, List<Path> folders) {
+    FirstFile firstFile(FoundFiles found, Map<Key, String> versions, Predicate<List<String>> mayRender) {
+        List<Path> files = found.files();
+        List<Path> folders = found.folders();
         Map<Path, Examined> byPath = new ConcurrentHashMap<>();
         Parallel.forEach(Parser.AT_ONCE, files, path -> byPath.put(path, examine(path.normalize())));
+        List<Path> toRender = files.stream()
+                .filter(path -> requireNonNull(byPath.get(path)).rendering().isPresent())
+                .toList();
+        if (!toRender.isEmpty()
+                && mayRender.test(toRender.stream().map(this::name).toList())) {
+            Parallel.forEach(Parser.AT_ONCE, toRender, path -> {
+                Examined template = requireNonNull(byPath.get(path));
+                byPath.put(path, rendered(template.path(), template.rendering().orElseThrow()));
+            });
+        }
         List<Examined> examined =
                 files.stream().map(path -> requireNonNull(byPath.get(path))).toList();
         return new FirstFile(
@@ -88,6 +112,8 @@ public final class Survey {
                         .map(folder -> Globs.in(name(folder), "**"))
                         .distinct()
                         .toList(),
+                found.ignored().stream().map(path -> Globs.literal(name(path))).toList(),
+                versions,
                 host.environment());
     }
 
@@ -95,14 +121,14 @@ public final class Survey {
         Optional<Rendering> known =
                 templates.language(path).flatMap(language -> templates.rendering(language, List.of(path)));
         if (known.isPresent()) {
-            return rendered(name(path), known.get());
+            return Examined.unrendered(name(path), known.get());
         }
         Examined plain = plain(path);
         return plain.obstacles().stream()
                 .flatMap(reason -> TemplateLanguage.ofRefusal(plain.path(), reason).stream())
                 .findFirst()
                 .flatMap(language -> templates.rendering(language, List.of(path)))
-                .map(rendering -> rendered(plain.path(), rendering))
+                .map(rendering -> Examined.unrendered(plain.path(), rendering))
                 .orElse(plain);
     }
 
@@ -141,7 +167,14 @@ public final class Survey {
         try {
             DryRun run = withStandIns.apply(Render.run(command, host.folder(), name, environment));
             return new Examined(
-                    name, Optional.of(rendering), FindingType.CANNOT_RUN, run.missing(), List.of(), List.of());
+                    name,
+                    Optional.of(rendering),
+                    FindingType.CANNOT_RUN,
+                    run.missing(),
+                    run.substitutes().notChecked().stream()
+                            .filter(gap -> MadeUp.neededVersion(gap).isPresent())
+                            .toList(),
+                    List.of());
         } catch (Render.FailedException e) {
             return new Examined(
                     name,

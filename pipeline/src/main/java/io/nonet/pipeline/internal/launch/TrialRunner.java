@@ -12,6 +12,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
+import io.nonet.pipeline.internal.cluster.Parser;
 import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
@@ -60,6 +61,7 @@ public final class TrialRunner {
     private final List<RecordedCluster> clusters = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isTold = new AtomicBoolean();
     private final Semaphore ended = new Semaphore(0);
+    private boolean needsEachResult = true;
 
     /** Prepares a trial that removes the clusters which it launches. */
     public TrialRunner(Host host, Frontend frontend, FittedJob fitted) {
@@ -85,6 +87,12 @@ public final class TrialRunner {
                 .map(job -> request.withoutSecrets(job.spec().id()))
                 .toList();
         this.progress = frontend.show(request.selection().all(), layout.shares().size());
+    }
+
+    /** For a result that is neither compared with another, nor with accepted findings. */
+    public TrialRunner withoutNeedlessRepeats() {
+        needsEachResult = false;
+        return this;
     }
 
     /**
@@ -210,7 +218,13 @@ public final class TrialRunner {
         RepeatedWork ticks = RepeatedWork.start(TICK, List.of(progress::tick));
         try (ticks) {
             return outcome(
-                    TrialRun.run(request, fitted.parsed(), layout.together(), List.copyOf(clusters), this::alone),
+                    TrialRun.run(
+                            request,
+                            fitted.parsed(),
+                            layout.together(),
+                            List.copyOf(clusters),
+                            this::alone,
+                            needsEachResult),
                     End.JUDGED);
         } catch (RuntimeException e) {
             if (ErrorKind.of(e) == ErrorKind.BUG) {
@@ -268,6 +282,7 @@ public final class TrialRunner {
                 request.onlyStarts(),
                 fitted.parsed().jobs(),
                 fitted.cluster().assumed(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(Parser.versions(fitted.cluster().topology()).nomad()));
     }
 }

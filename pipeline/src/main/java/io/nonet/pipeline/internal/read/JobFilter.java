@@ -13,6 +13,7 @@ import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Shard;
 import io.nonet.pipeline.internal.request.RequestReader;
 import io.nonet.trial.internal.round.Phrases;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,21 @@ public record JobFilter(
         Optional<ChangedJobs> changed = revision.map(base -> Changes.since(file.folder(), base))
                 .or(() -> Changes.uncommitted(file.folder()))
                 .map(changes -> new ChangedJobs(file, changes));
+        if (changed.isPresent() && names.isEmpty()) {
+            List<JobEntry> left = new ArrayList<>();
+            for (JobEntry job : jobs) {
+                List<Path> removed = changed.get().removedFiles(job);
+                removed.forEach(path -> notes.add("Not tried, since the repository no longer has it: "
+                        + host.shown(path.toString()) + ". Remove it from " + file.name() + ":" + job.line() + "."));
+                List<Path> files = job.files().stream()
+                        .filter(path -> !removed.contains(path))
+                        .toList();
+                if (!files.isEmpty()) {
+                    left.add(job.as(job.name(), files));
+                }
+            }
+            jobs = left;
+        }
         if (revision.isPresent()) {
             List<JobEntry> unlisted = names.isEmpty() ? changed.orElseThrow().unlisted() : List.of();
             int all = jobs.size() + unlisted.size();

@@ -119,6 +119,9 @@ public final class LooseFiles implements JobList {
         }
         List<JobFile> own = entry.files().stream()
                 .map(path -> requireNonNull(files.get(path)))
+                .map(file -> cluster.running().isPresent()
+                        ? file
+                        : cluster.fitting().choice().mark(file))
                 .toList();
         List<Path> byName = named.stream().map(host.folder()::resolve).toList();
         TrialRequest request = new RequestReader(host, frontend)

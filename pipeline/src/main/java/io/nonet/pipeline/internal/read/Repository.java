@@ -158,18 +158,19 @@ public record Repository(
         if (settings.isOn(JobCluster.ALLOW_PRIVILEGED)) {
             say(entry, "may run privileged tasks, which reach this computer's kernel");
         }
+        TopologyChoice choice = topology.with(settings);
         List<JobFile> files = entry.files().stream()
                 .map(path -> JobSettings.apply(
                         settings,
                         (entry.render().isPresent() ? render(entry, path, settings) : JobPaths.read(path, shown(path)))
                                 .withReading(readingOf(path))))
+                .map(choice::mark)
                 .toList();
         TrialRequest request = request(settings, files, git)
                 .foundInFolder(files.stream().map(JobFile::name).collect(Collectors.toSet()))
                 .secrets(secrets.get())
                 .build();
-        return new ReadJob(
-                entry, request, ClusterChoice.of(host, frontend, settings, topology.with(settings)), notChecked);
+        return new ReadJob(entry, request, ClusterChoice.of(host, frontend, settings, choice), notChecked);
     }
 
     private TrialRequest.Builder request(Settings settings, List<JobFile> files, OldFiles git) {

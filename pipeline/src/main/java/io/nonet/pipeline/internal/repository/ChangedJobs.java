@@ -69,8 +69,31 @@ public final class ChangedJobs {
     public List<JobEntry> among(List<JobEntry> jobs) {
         Set<String> asBefore = describedAsBefore();
         return jobs.stream()
-                .filter(job -> !asBefore.contains(job.name()) || hasChangedFiles(job) || !canBeRead(job))
+                .filter(job ->
+                        !asBefore.contains(job.name()) || hasChangedFiles(job) || !canBeRead(job) || hasLostAFile(job))
                 .toList();
+    }
+
+    /**
+     * The files of an entry that were deleted, by these changes or before. A path that the changes have added to it is a mistake, and a
+     * file that Git ignores should have been generated.
+     */
+    public List<Path> removedFiles(JobEntry job) {
+        RemovedFiles removed = new RemovedFiles(file.folder());
+        return job.files().stream()
+                .filter(path -> !Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !changes.ignores(path))
+                .filter(path -> changes.has(path)
+                        || (old.filter(former -> former.jobs().stream()
+                                                .anyMatch(one -> one.files().contains(path)))
+                                        .isPresent()
+                                && (removed.mayBeIncomplete() || removed.include(path))))
+                .toList();
+    }
+
+    private boolean hasLostAFile(JobEntry job) {
+        return before(job).stream()
+                .flatMap(former -> former.files().stream())
+                .anyMatch(path -> !job.files().contains(path) && changed.contains(path));
     }
 
     /** Else nobody knows what it reads, and its job says what is wrong. */

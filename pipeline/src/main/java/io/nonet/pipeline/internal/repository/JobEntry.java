@@ -41,7 +41,7 @@ public record JobEntry(
     }
 
     /** The same settings for another job. */
-    JobEntry as(String otherName, List<Path> otherFiles) {
+    public JobEntry as(String otherName, List<Path> otherFiles) {
         return new JobEntry(otherName, line, otherFiles, render, reads, accepted, settings);
     }
 

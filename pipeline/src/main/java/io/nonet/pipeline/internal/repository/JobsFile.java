@@ -9,6 +9,7 @@ import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.repository.JobsReader.Block;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -120,12 +121,19 @@ public record JobsFile(
         List<Path> files = new ArrayList<>();
         for (String pattern : job.each) {
             List<Path> some = new FilePattern(folder(), pattern).jobFiles();
-            if (some.isEmpty() && mustMatch) {
+            if (some.isEmpty() && mustMatch && !mayHaveLostItsFiles(pattern)) {
                 throw wrong(job.line, "jobs." + job.name + ".each: expected job files at " + pattern + ", found none");
             }
             files.addAll(some);
         }
         return files;
+    }
+
+    private boolean mayHaveLostItsFiles(String pattern) {
+        RemovedFiles removed = new RemovedFiles(folder());
+        // Without the history, the pattern's folder must do as a sign that it is no typing error.
+        FilePattern files = new FilePattern(folder(), pattern);
+        return removed.include(files) || (removed.mayBeIncomplete() && Files.isDirectory(files.start));
     }
 
     private static JobEntry entry(String name, List<Path> files, Block defaults, Block job) {

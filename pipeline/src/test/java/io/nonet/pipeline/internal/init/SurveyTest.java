@@ -7,13 +7,13 @@ import io.nonet.jobs.internal.render.Program;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.JobEntry;
-import io.nonet.pipeline.internal.repository.JobSearch;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Render;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.trial.DryRun;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.trial.internal.git.Git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands that {@code nonet init} writes with the real shell, and with scripts in place of the programs. */
 class SurveyTest {
+    private boolean mayRender = true;
+
     private static final String ODD = "-a b'$(touch ran)[1]/";
     private static final DryRun SOUND =
             new DryRun("", Optional.empty(), Optional.empty(), List.of(), Substitutes.NONE, List.of(), List.of());
@@ -184,9 +186,35 @@ class SurveyTest {
                     throw new AssertionError("needs no Docker");
                 },
                 line -> {});
-        FirstFile first = new Survey(host, nomad, nomad).firstFile(JobSearch.below(folder), List.of(folder));
+        FirstFile first = new Survey(host, nomad, nomad)
+                .firstFile(FoundFiles.search(folder, List.of(folder)), Map.of(), any -> mayRender);
         write("nonet.yaml", first.text());
         return first;
+    }
+
+    @Test
+    void passesOverWhatGitIgnoresAndSoDoesItsFile() throws IOException {
+        new Git(folder, Map.of()).run("init");
+        write(".gitignore", "downloaded\n*.local.nomad\n");
+        for (String name : List.of("web.nomad", "web.local.nomad", "downloaded/a/b.nomad")) {
+            write(name, job(""));
+        }
+        init();
+
+        assertThat(jobs()).extracting(JobEntry::name).containsExactly("web");
+        assertThat(FoundFiles.search(folder, List.of(Path.of("downloaded"))).files())
+                .hasSize(1);
+    }
+
+    @Test
+    void runsNoTemplateWithoutConsent() throws IOException {
+        program("ansible", "touch ran");
+        write("roles/a/templates/a.nomad.j2", job("count = {{ n }}"));
+        mayRender = false;
+
+        assertThat(init().summary()).last().asString().contains("0 of 1");
+        assertThat(folder.resolve("ran")).doesNotExist();
+        assertThat(jobs().get(0).render()).isPresent();
     }
 
     private List<JobEntry> jobs() {

@@ -138,6 +138,7 @@ class ChangedJobsTest {
     @Test
     void takesAJobWhoseFileCannotBeReadAlthoughNothingHasChanged() throws IOException {
         Files.delete(repository.folder.resolve("jobs/plain.nomad"));
+        Files.createSymbolicLink(repository.folder.resolve("jobs/plain.nomad"), Path.of("nowhere"));
         repository.commit();
 
         assertThat(repository.namesChangedSince("HEAD")).containsExactly("plain");

@@ -51,6 +51,22 @@ public final class DataAdvice {
         return found;
     }
 
+    /** With a fixed host name for each task that has named a lost file after its own. On a volume it would not find that again. */
+    public DataAdvice withHostNames(DataLoss loss, DiskRecord disks) {
+        for (DiskRecord.Change change : disks.changes()) {
+            change.before().forEach(disk -> disk.hostNames().forEach((task, name) -> {
+                // Docker's default is the beginning of the container's id.
+                if (name.matches("\\p{XDigit}{12}")
+                        && loss.files(Fate.LEFT_BEHIND).stream()
+                                .anyMatch(file ->
+                                        file.task().equals(task) && file.path().contains(name))) {
+                    hostName(task);
+                }
+            }));
+        }
+        return this;
+    }
+
     private DataAdvice(Group group, List<File> leftBehind, List<File> namedAfterHost, boolean wasStopped) {
         this.group = group;
         namedAfterHost.stream().map(File::task).distinct().forEach(this::hostName);
@@ -118,9 +134,11 @@ public final class DataAdvice {
                     + " the group then runs only there."
                     + (group.count() > 1 ? " To run it on several, that folder must be shared storage." : "");
         }
+        boolean dropsCanary = isInUse && group.hasCanary() && !group.isSystem();
         advise(
                 "volume",
-                problem + " A host volume outlives the container. " + where
+                problem + " A host volume outlives the container. "
+                        + (dropsCanary ? "Remove the canary, which would share it. " : "") + where
                         + group.block().volumes().stream()
                                 .filter(own -> !own.isReadOnly())
                                 .findFirst()
@@ -137,7 +155,8 @@ public final class DataAdvice {
                     volume      = "%1$s"
                     destination = "%3$s"
                   }
-                }""".formatted(source, home.task(), home.destination(), isForEach ? "\n\n  per_alloc = true" : ""));
+                }""".formatted(source, home.task(), home.destination(), isForEach ? "\n\n  per_alloc = true" : "")
+                        + (dropsCanary ? "\n\nupdate {\n  canary       = 0\n  auto_promote = false\n}" : ""));
     }
 
     /** Docker's driver binds a path in the allocation's folder even if the client allows no volumes. */
@@ -185,7 +204,7 @@ public final class DataAdvice {
                         ? "A volume or path of a client stays there, whatever ephemeral_disk says, and Nomad may start the"
                                 + " replacement anywhere. Tie " + group
                                 + " to the client that has its data with a constraint, or use"
-                                + " storage that all clients share."
+                                + " storage that all clients share. If yours do, say so with --volume-on NAME=shared."
                         : "Nomad moves only alloc/data and local, and only from a client that it can reach. Keep the data in a"
                                 + " volume and tie " + group
                                 + " to its client with a constraint, or use shared storage.");

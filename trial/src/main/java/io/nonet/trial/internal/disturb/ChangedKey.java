@@ -39,11 +39,6 @@ final class ChangedKey implements Disturber {
     }
 
     @Override
-    public boolean hasControl() {
-        return false;
-    }
-
-    @Override
     public Optional<Occasion> occasion(Group group, List<Group> all) {
         return Occasion.ofTemplate(group, template -> !reads(template).isEmpty(), "reads a key or a variable")
                 .map(Occasion::toRun);

@@ -52,11 +52,6 @@ final class CrashingTask implements Disturber {
     }
 
     @Override
-    public boolean hasControl() {
-        return false;
-    }
-
-    @Override
     public void run(Stage stage) {
         stage.victims
                 .next(this, group -> victim(group).isPresent())

@@ -63,11 +63,6 @@ final class HungTask implements Disturber {
     }
 
     @Override
-    public boolean hasControl() {
-        return false;
-    }
-
-    @Override
     public void run(Stage stage) {
         stage.victims.next(this, HungTask::hasService).ifPresent(group -> hang(stage, group));
     }

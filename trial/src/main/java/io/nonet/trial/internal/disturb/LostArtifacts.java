@@ -63,11 +63,6 @@ final class LostArtifacts implements Disturber {
     }
 
     @Override
-    public boolean hasControl() {
-        return false;
-    }
-
-    @Override
     public void run(Stage stage) {
         stage.victims.next(this, LostArtifacts::downloads).ifPresent(group -> replaceWithout(stage, group));
     }

@@ -11,6 +11,7 @@ import io.nonet.trial.internal.round.RoundRecord.Traffic;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
 import io.nonet.trial.internal.round.Writes;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,6 +29,9 @@ public final class GroupData {
     public final List<String> unnamedVolumes;
 
     public final List<EmptyVolumes> emptyVolumes;
+
+    /** Whether a single instance had volumes, and its replacement has none of them. */
+    public final boolean hasLeftItsVolumes;
 
     private final RoundRecord round;
     private final Group group;
@@ -60,12 +64,23 @@ public final class GroupData {
                 .distinct()
                 .toList();
         this.emptyVolumes = isAllCache() ? List.of() : EmptyVolumes.of(seen, round.limits());
+        this.hasLeftItsVolumes = round.isSingle(group)
+                && disks.changes().stream()
+                        .anyMatch(change -> !mounts(change.before()).isEmpty()
+                                && Collections.disjoint(mounts(change.before()), mounts(change.after())));
         this.files = DataLoss.of(
                 disks,
                 file -> isCache(file)
                         || writes().anyMatch(one -> one.task().equals(file.task())
                                 && one.areAllThere().orElse(false)),
                 round.trafficOf(group).stream().anyMatch(some -> some.probe().asksForChanges()));
+    }
+
+    private static List<String> mounts(List<Disk> disks) {
+        return disks.stream()
+                .flatMap(disk -> disk.storages().stream())
+                .filter(storage -> storage.matches("(?s)(\\S+ )?mount .*"))
+                .toList();
     }
 
     private boolean isAllCache() {

@@ -2,12 +2,10 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.DOWNTIME;
 
-import io.nonet.jobs.internal.model.CheckBlock;
 import io.nonet.trial.internal.facts.Downtime;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Phrases;
-import java.util.Comparator;
 import java.util.stream.Collectors;
 
 /** Tells what the outage of a single instance was made of. */
@@ -33,11 +31,7 @@ final class DowntimeParts implements Rule<Downtime> {
             case STARTING ->
                 facts.lackedAService()
                         ? "startup and waiting for a dependency"
-                        : facts.group.checks().stream()
-                                .max(Comparator.comparing(CheckBlock::interval))
-                                .map(check ->
-                                        "startup and first check (interval, " + Phrases.seconds(check.interval()) + ")")
-                                .orElse("startup");
+                        : facts.group.checks().isEmpty() ? "startup" : "startup and check interval";
             case OTHER -> "other";
         };
     }

@@ -4,6 +4,7 @@ import static io.nonet.observe.internal.FindingType.HANGS;
 import static io.nonet.observe.internal.FindingType.RESTARTS;
 import static io.nonet.observe.internal.FindingType.UNWATCHED_TASK;
 
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.advice.RestartAdvice;
 import io.nonet.trial.internal.facts.SightingFacts;
 import io.nonet.trial.internal.round.Findings;
@@ -36,6 +37,14 @@ final class Hang implements Rule<SightingFacts> {
             String text = seen.task() + " " + hung + ", and Nomad did not restart it. It hangs until an operator acts";
             report.add(HANGS, group.origin(), text);
             report.add(UNWATCHED_TASK, group.origin(), why(group, seen));
+            if (facts.round().isSingle(group)
+                    && isUnwatched(group)
+                    && !facts.job().limits.recovery()) {
+                report.add(
+                        FindingType.SINGLE_DOWNTIME,
+                        group.origin(),
+                        "With --recovery such a hang is only tried on request.");
+            }
             if (seen.wasNoticed() || endedBeforeItsChecks(group, seen)) {
                 RestartAdvice.checkRestart(group).forEach(report::advise);
             }
@@ -43,10 +52,14 @@ final class Hang implements Rule<SightingFacts> {
     }
 
     private static boolean endedBeforeItsChecks(Group group, Hung seen) {
-        return group.checks().stream().allMatch(check -> check.timeToRestart().isEmpty())
+        return isUnwatched(group)
                 && group.checks().stream()
                         .anyMatch(check -> !check.type().equals("tcp")
                                 && check.timeToCritical().plus(check.cycle()).compareTo(seen.time()) > 0);
+    }
+
+    private static boolean isUnwatched(Group group) {
+        return group.checks().stream().allMatch(check -> check.timeToRestart().isEmpty());
     }
 
     private static String why(Group group, Hung seen) {
@@ -58,8 +71,7 @@ final class Hang implements Rule<SightingFacts> {
         } else if (!seen.wasNoticed()) {
             return "The checks of " + group
                     + " passed while its task hung, so callers were still sent there. A check of the type tcp does that, since the kernel takes the connection.";
-        } else if (group.checks().stream()
-                .allMatch(check -> check.timeToRestart().isEmpty())) {
+        } else if (isUnwatched(group)) {
             return "A check of " + group
                     + " failed, which only takes the instance off the list. Nomad restarts a task for its check only with a check_restart.";
         } else {

@@ -16,7 +16,9 @@ final class NoLastingStorage implements Rule<GroupFacts> {
         }
         boolean wasStopped = facts.impact.stopsInstances();
         if (data.evidence(false) == GroupData.Evidence.NONE) {
-            add(DataAdvice.of(facts.group, data.files, wasStopped), report);
+            add(
+                    DataAdvice.of(facts.group, data.files, wasStopped).withHostNames(data.files, facts.seen.disks()),
+                    report);
         }
         data.writes().filter(one -> one.lost() > 0 && !one.looksLikeACache()).forEach(writes -> {
             String task = writes.task();

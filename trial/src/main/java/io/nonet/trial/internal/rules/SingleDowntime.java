@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
 final class SingleDowntime implements Rule<JobFacts> {
     @Override
     public void check(JobFacts job, Report report) {
+        // A check_restart that does not work is a fault of its own.
+        boolean isWatched = job.groups.stream()
+                .flatMap(one -> one.group.checks().stream())
+                .anyMatch(check -> check.timeToRestart().isPresent());
         if (job.limits.recovery()
+                || (isWatched && report.found(FindingType.HANGS))
                 || job.round.record.groups().stream().noneMatch(seen -> wasDown(job.round.record, seen))) {
             return;
         }

@@ -24,7 +24,11 @@ final class StoppedOnReconnect implements Rule<GroupFacts> {
         if (VersionFacts.DISCONNECT_BLOCK.holdsFor(group.nomad())) {
             report.advise(group, "disconnect", why, ServiceAdvice.block("disconnect", "lost_after = \"1h\""));
         } else {
-            report.advise(group, "max_client_disconnect", why, "max_client_disconnect = \"1h\"");
+            report.advise(
+                    group,
+                    "max_client_disconnect",
+                    why + " From Nomad 1.8 on, write disconnect { lost_after = \"1h\" } instead.",
+                    "max_client_disconnect = \"1h\"");
         }
         report.supersedesAdviceOf(Rule.OfSettings.class);
     }

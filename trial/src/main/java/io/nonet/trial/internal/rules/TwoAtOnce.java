@@ -18,6 +18,10 @@ final class TwoAtOnce implements Rule<GroupFacts> {
         if (copies == null || copies.longest().isZero() || facts.seen.before().size() > group.count()) {
             return;
         }
+        if (facts.impact.has(UPDATES) && group.count() > 1) {
+            // Its instances always work side by side.
+            return;
+        }
         String remedy = facts.impact.has(UPDATES)
                 ? "An update with a canary does that. If they must not work at the same time, let each take a lock."
                 : "A client that has lost its servers keeps its tasks running. If they must not work at the same time, "

@@ -5,6 +5,7 @@ import static io.nonet.observe.internal.FindingType.UNUSED_VOLUME;
 
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.EmptyVolumes;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
@@ -26,6 +27,12 @@ final class UnusedVolume implements Rule<GroupFacts> {
                 String instead = ". The task created " + Phrases.some(empty.instead())
                         + " instead, which each restart discards.";
                 report.add(UNUSED_VOLUME, task, text + instead);
+            } else if (facts.data.hasLeftItsVolumes) {
+                report.add(
+                        FindingType.STRANDED_VOLUME,
+                        task,
+                        "The volume at " + Phrases.some(empty.paths()) + " of task " + empty.task()
+                                + " is local to each client, and Nomad moved the group to another. Tie it to one client with a constraint. If your clients share that path, say so with --volume-on NAME=shared.");
             } else {
                 report.add(EMPTY_VOLUME, task, text + ", so nothing shows that its data would be kept.");
             }

@@ -69,7 +69,7 @@ public final class ControlRun {
                         return SoundJob.like(
                                         jobs.stream().map(RunningJob::model).toList(), cluster.topology())
                                 .stream()
-                                .map(job -> job.prepare(cluster))
+                                .map(job -> job.prepare(cluster, failed))
                                 .toList();
                     });
             TrialRequest request = new TrialRequest.Builder(files)

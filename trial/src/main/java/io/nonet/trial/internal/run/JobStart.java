@@ -47,8 +47,16 @@ final class JobStart implements AutoCloseable {
      * Why the jobs do not start.
      *
      * @param excuse trouble of the host or the cluster that may explain it
+     * @param wasOnlySlow whether no task has failed
      */
-    record Failure(String problem, Optional<String> excuse) {}
+    record Failure(String problem, Optional<String> excuse, boolean wasOnlySlow) {
+        /** Tasks get a smaller share of the processors than the control does, so they starve before that shows it. */
+        Failure besideOtherClusters(double loadPerProcessor) {
+            return wasOnlySlow && excuse.isEmpty() && loadPerProcessor > 2
+                    ? new Failure(problem, Optional.of("the trial's other clusters shared its busy processors"), true)
+                    : this;
+        }
+    }
 
     private JobStart(Cluster cluster, TrialJobs jobs) {
         this.cluster = cluster;
@@ -113,7 +121,8 @@ final class JobStart implements AutoCloseable {
                 String.join("\n", lines),
                 troubles.filter(some -> new TroubledTime(some, Limits.DEFAULT.requestTimeout(), events, zero, down)
                                 .explainsTheOutcome())
-                        .map(Troubles::words));
+                        .map(Troubles::words),
+                events.values().stream().allMatch(own -> own.firstFailure().isEmpty()));
     }
 
     @Override

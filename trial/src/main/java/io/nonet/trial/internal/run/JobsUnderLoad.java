@@ -15,6 +15,8 @@ import io.nonet.trial.internal.round.Requests;
 import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.traffic.Clients;
 import io.nonet.trial.internal.traffic.Mesh;
+import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,7 +142,11 @@ final class JobsUnderLoad {
     }
 
     private Optional<Ending> start(TrialJobs jobs, List<ServiceProbe> probes) {
-        return JobStart.run(cluster, jobs, probes).map(failure -> {
+        return JobStart.run(cluster, jobs, probes).map(seen -> {
+            OperatingSystemMXBean host = ManagementFactory.getOperatingSystemMXBean();
+            JobStart.Failure failure = log.mayPutOff
+                    ? seen.besideOtherClusters(host.getSystemLoadAverage() / host.getAvailableProcessors())
+                    : seen;
             hadTrouble = failure.excuse().isPresent();
             String reason = failure.excuse()
                     .map(words -> Findings.excuse(words, failure.problem()))

@@ -27,8 +27,9 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
      */
     public static ParsedJobs on(Cluster cluster, TrialRequest request) {
         Story story = new Story(cluster.timeline());
-        Function<JobFile, AdaptedJob> parser = file ->
-                story.step("read job file " + file.name(), () -> AdaptedJob.of(file, one -> one.parse(cluster)));
+        Function<JobFile, AdaptedJob> parser = file -> story.step(
+                "read job file " + file.name(),
+                () -> AdaptedJob.of(file, cluster.topology(), one -> one.parse(cluster)));
         return of(request, files -> JobFile.together(files).stream().map(parser).toList());
     }
 

@@ -28,7 +28,7 @@ final class ResultLog {
     private final TrialCluster place;
     private final String shape;
     private final Optional<String> run;
-    private final boolean mayPutOff;
+    final boolean mayPutOff;
     private final Story story;
     private final UnaryOperator<JobTried> recorder;
     /** The versions on which a failure needs a control; empty if it needs none. */

@@ -6,18 +6,24 @@ import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.jobs.internal.standin.ProgramImage;
+import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
 import io.nonet.scenarios.workload.VaultNeeds;
 import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A web service of Nonet's that survives every disturbance on a cluster that works. It needs no registry.
@@ -38,6 +44,16 @@ public record SoundJob(
               destination = "secrets/word"
               change_mode = "noop"
               data        = "{{ with secret `nonet/data/sound` }}{{ .Data.data.word }}{{ end }}"
+            }
+            """;
+
+    /** On that signal nginx only opens its logs again. */
+    private static final String READS_KEY = """
+            template {
+              destination   = "local/level"
+              change_mode   = "signal"
+              change_signal = "SIGUSR1"
+              data          = "%s"
             }
             """;
 
@@ -92,6 +108,11 @@ public record SoundJob(
 
     /** The job's file, once the clients have its image. */
     public JobFile prepare(Cluster cluster) {
+        return prepare(cluster, List.of());
+    }
+
+    /** The same with what these disturbances aim at. */
+    JobFile prepare(Cluster cluster, List<Disturbance> against) {
         if (driver == Driver.DOCKER) {
             ProgramImage.load(cluster, IMAGE, "/usr/sbin/nginx");
         }
@@ -99,10 +120,39 @@ public record SoundJob(
                 ? VaultNeeds.NONE.withSecret(
                         "nonet/sound", "word", UUID.randomUUID().toString())
                 : VaultNeeds.NONE;
-        return file(cluster.topology()).withNeeds(JobNeeds.NONE.withVault(secrets));
+        JobNeeds needs = JobNeeds.NONE.withVault(secrets);
+        if (against.contains(Disturbance.CHANGED_KEY)) {
+            needs = inNomad ? needs.withNomadVariable(key(), "level", "1") : needs.withConsulKey(key(), "1");
+        }
+        JobFile file = file(cluster.topology(), against).withNeeds(needs);
+        return against.contains(Disturbance.LOST_ARTIFACTS) ? file.withArtifact("sound", artifact()) : file;
+    }
+
+    private String key() {
+        return "nomad/jobs/" + name();
+    }
+
+    private static Path artifact() {
+        try {
+            Path file = Files.writeString(Files.createTempFile("nonet-sound", ".txt"), "sound\n");
+            file.toFile().deleteOnExit();
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public JobFile file(Topology topology) {
+        return file(topology, List.of());
+    }
+
+    private JobFile file(Topology topology, List<Disturbance> against) {
+        String read =
+                inNomad ? "{{ with nomadVar `" + key() + "` }}{{ .level }}{{ end }}" : "{{ key `" + key() + "` }}";
+        // Nothing replaces an instance of a system job that has used up its attempts.
+        boolean keepsTrying = isSystem
+                && Stream.of(Disturbance.HUNG_TASK, Disturbance.CRASHING_TASK, Disturbance.LOST_ARTIFACTS)
+                        .anyMatch(against::contains);
         String ofService =
                 """
                     count = %d
@@ -138,7 +188,19 @@ public record SoundJob(
                         .replace("@type", isSystem ? "system" : "service")
                         .replace("@update", update)
                         .replace("@placement", isSystem ? "" : ofService)
-                        .replace("@attempts", attempts)
+                        .replace("@attempts", keepsTrying ? "60\ninterval = \"2m\"" : attempts)
+                        .replace("@restart", keepsTrying ? "delay" : "fail")
+                        .replace(
+                                "@watch",
+                                against.contains(Disturbance.HUNG_TASK)
+                                        ? "check_restart {\nlimit = 10\ngrace = \"20s\"\n}"
+                                        : "")
+                        .replace("@key", against.contains(Disturbance.CHANGED_KEY) ? READS_KEY.formatted(read) : "")
+                        .replace(
+                                "@artifact",
+                                against.contains(Disturbance.LOST_ARTIFACTS)
+                                        ? "artifact { source = \"http://localhost/sound.txt\" }"
+                                        : "")
                         .replace("@mode", inBridge ? "bridge" : "host")
                         .replace("@provider", inNomad ? "nomad" : "consul")
                         .replace("@connect", inMesh ? "connect {\nsidecar_service {}\n}" : "")

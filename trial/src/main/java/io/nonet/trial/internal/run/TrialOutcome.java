@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param jobs in the order of their files; none if they were refused
  * @param assumed what the cluster had for the jobs
  * @param page its report; empty if none was written
+ * @param nomad the version for which the result holds
  */
 public record TrialOutcome(
         TrialResult result,
@@ -22,10 +23,21 @@ public record TrialOutcome(
         boolean onlyStarts,
         List<AdaptedJob> jobs,
         List<String> assumed,
-        Optional<Path> page) {
+        Optional<Path> page,
+        Optional<String> nomad) {
     public TrialOutcome {
         jobs = List.copyOf(jobs);
         assumed = List.copyOf(assumed);
+    }
+
+    public TrialOutcome(
+            TrialResult result,
+            End end,
+            boolean onlyStarts,
+            List<AdaptedJob> jobs,
+            List<String> assumed,
+            Optional<Path> page) {
+        this(result, end, onlyStarts, jobs, assumed, page, Optional.empty());
     }
 
     public enum End {
@@ -48,10 +60,10 @@ public record TrialOutcome(
     }
 
     public TrialOutcome with(TrialResult other) {
-        return new TrialOutcome(other, end, onlyStarts, jobs, assumed, page);
+        return new TrialOutcome(other, end, onlyStarts, jobs, assumed, page, nomad);
     }
 
     public TrialOutcome withPage(Optional<Path> written) {
-        return new TrialOutcome(result, end, onlyStarts, jobs, assumed, written);
+        return new TrialOutcome(result, end, onlyStarts, jobs, assumed, written, nomad);
     }
 }

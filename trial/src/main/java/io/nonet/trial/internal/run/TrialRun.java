@@ -20,6 +20,7 @@ import io.nonet.trial.internal.jobs.InconclusiveException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -77,18 +78,29 @@ public final class TrialRun {
      *
      * @param together the disturbances that share a round
      * @param alone removes them all, and gives one more for these disturbances
+     * @param needsEachResult whether that is worth its time even if a grave problem is known and explained
      */
     public static TrialResult run(
             TrialRequest request,
             ParsedJobs jobs,
             List<Disturbance> together,
             List<? extends TrialCluster> clusters,
-            Function<List<Disturbance>, TrialCluster> alone) {
+            Function<List<Disturbance>, TrialCluster> alone,
+            boolean needsEachResult) {
         TrialRun run = new TrialRun(request, any -> jobs, together);
         List<Part> parts = run.runAll(clusters, clusters.size() > 1);
         List<Disturbance> rest = run.agenda.reopen();
         boolean failsEverywhere = parts.stream().allMatch(part -> part.ending().isPresent() && !part.hadTrouble());
         if (clusters.size() == 1 || rest.isEmpty() || failsEverywhere) {
+            return run.result(parts, parts);
+        }
+        if (!needsEachResult
+                && parts.stream().flatMap(part -> part.results().stream()).anyMatch(TrialRun::isGraveAndExplained)) {
+            rest.forEach(run.agenda::finish);
+            run.agenda.notDone(
+                    FindingType.INCONCLUSIVE,
+                    "Inconclusive, and not repeated after this failure: "
+                            + Round.label(rest).replace(",", ", ") + ".");
             return run.result(parts, parts);
         }
         parts.forEach(part -> part.ending()
@@ -103,6 +115,14 @@ public final class TrialRun {
         return run.result(
                 Stream.concat(parts.stream(), Stream.of(last)).toList(),
                 Stream.concat(Stream.of(last), unexplained).toList());
+    }
+
+    private static boolean isGraveAndExplained(JobTried result) {
+        return !result.advice().isEmpty()
+                && !FindingType.HANGS.isIn(result)
+                && result.findings().stream()
+                        .map(FindingType::gravityOf)
+                        .anyMatch(Set.of(FindingType.Gravity.LOSS, FindingType.Gravity.LASTING)::contains);
     }
 
     /** What keeps the jobs from being read here does so again in the trial, which tells it. */

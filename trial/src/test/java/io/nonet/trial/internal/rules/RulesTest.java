@@ -93,6 +93,12 @@ class RulesTest {
         EXAMPLES.put(MissedLaunch.class, on -> outage().saw(new Launches(on ? 3 : 0, 0, true)));
         EXAMPLES.put(DependencyFailure.class, on -> outage().saw(
                         on ? new MissedCalls("g", "db", "why") : new Sighting.Missed("why")));
+        EXAMPLES.put(
+                OtherVersion.class, on -> crash().events("t Killing=Template failed" + (on ? " to send signals" : "")));
+        EXAMPLES.put(StaleRegistration.class, on -> new ExampleRound(Kind.CRASH, Trait.TAKES_CLIENT_AWAY)
+                .group(on ? "'Services':[{'Name':'web','PortLabel':'http'}]" : WEB)
+                .failing(9, 10)
+                .with(Flag.STILL_FAILING, Flag.REPLACED));
         EXAMPLES.put(Unhealthy.class, on -> crash().with(Flag.UNHEALTHY, on));
         EXAMPLES.put(HarmfulRelease.class, on -> badRelease().release(Outcome.STOPPED, on ? 2 : 1));
         EXAMPLES.put(ReleaseOutcome.class, on -> on ? badRelease().release(Outcome.REVERTED, 0) : badRelease());
@@ -125,7 +131,7 @@ class RulesTest {
         EXAMPLES.put(UnmountedVolume.class, on -> drain().disks(declaring(on ? Set.of("/data") : Set.of())));
         EXAMPLES.put(IgnoredStopSignal.class, on -> drain().group(task("'KillTimeout':1"))
                 .events("t Killing, t Terminated=" + (on ? 137 : 0)));
-        EXAMPLES.put(TwoAtOnce.class, on -> update().with(Flag.THIRD_COPY, on));
+        EXAMPLES.put(TwoAtOnce.class, on -> crash().with(Flag.THIRD_COPY, on));
         EXAMPLES.put(FailedCheck.class, on -> crash().check("..", on ? "x" : "."));
         EXAMPLES.put(NeedlessReplacement.class, on -> (on ? calm() : drain()).with(Flag.REPLACED));
         EXAMPLES.put(DuplicateName.class, on -> drain().with(Flag.SAME_NAME).job(on ? "service" : "system", 2));

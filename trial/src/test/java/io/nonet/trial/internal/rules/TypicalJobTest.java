@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.ExampleRound;
 import io.nonet.trial.internal.round.ExampleRound.Flag;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Sighting;
 import io.nonet.trial.internal.round.TestingDisks;
 import io.nonet.trial.internal.round.Trait;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +100,70 @@ class TypicalJobTest {
         assertThat(result.details().orElseThrow().singles())
                 .map(JobTried.Single::cameBack)
                 .containsExactly(false);
+    }
+
+    @Test
+    void whatOneTaskHasKeptDoesNotExcuseTheEmptyVolumeOfAnother() {
+        Disk kept = TestingDisks.volume("old", "/db/data.db rows OPEN");
+        Disk both = new Disk(
+                kept.allocation(),
+                Set.of("volume"),
+                kept.files(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Set.of(),
+                List.of(new Disk.Folder("t", "/data")),
+                List.of());
+
+        assertThat(List.of(kept, both))
+                .map(disk -> drain(1).disks(TestingDisks.replaced(disk, disk))
+                        .with(Flag.RECOVERY)
+                        .verdict()
+                        .verdict())
+                .containsExactly(Verdict.PASSED, Verdict.INCONCLUSIVE);
+    }
+
+    @Test
+    void aCheckRestartOutlastsARestartWithTheIntervalThatIsAdvised() {
+        JobTried result = drain(1).group(
+                        "'Services':[{'Name':'web','Checks':[{'Type':'http','Interval':30000000000}]}]")
+                .saw(new Sighting.Hung("g", "t", Duration.ofSeconds(9), false, false, Optional.empty()))
+                .verdict();
+
+        assertThat(result.advice())
+                .anySatisfy(change -> assertThat(change.lines()).contains("interval = \"2s\"", "limit = 18"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a mount /srv, b mount /srv, true", "mount /shared, mount /shared, false"})
+    void anEmptyVolumeIsStrandedIfItsInstanceMovesWithoutIt(String before, String after, boolean isStranded) {
+        Function<String, Disk> on = storage -> new Disk(
+                TestingDisks.container("old").allocation(),
+                Set.of(storage),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                Set.of(),
+                List.of(new Disk.Folder("t", "/data")),
+                List.of());
+
+        assertThat(FindingType.STRANDED_VOLUME.isIn(
+                        drain(1).disks(TestingDisks.replaced(on.apply(before), on.apply(after)))
+                                .verdict()))
+                .isEqualTo(isStranded);
+    }
+
+    @Test
+    void aVolumeComesWithoutACanaryAndWithTheHostNameThatItsFilesNeed() {
+        Function<String, Disk> named =
+                host -> TestingDisks.container(host, "/var/db/" + host + "/data.db rows OPEN SYNCED");
+        JobTried result = drain(1).group("'Update':{'Canary':1}")
+                .disks(TestingDisks.replaced(named.apply("0123456789ab"), TestingDisks.container("ba9876543210")))
+                .verdict();
+
+        assertThat(result.advice().toString()).containsIgnoringWhitespaces("volume_mount", "canary = 0", "hostname =");
     }
 
     private static ExampleRound drain(int count) {

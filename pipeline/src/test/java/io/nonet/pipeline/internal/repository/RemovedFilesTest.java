@@ -1,0 +1,57 @@
+package io.nonet.pipeline.internal.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.pipeline.testing.TestingRepository;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RemovedFilesTest {
+    private static final String JOBS =
+            "jobs:\n  a: {files: a.nomad}\n  b: {files: [b.nomad, c.nomad]}\n  more: {each: '*.hcl'}\n";
+
+    private TestingRepository repository;
+
+    @BeforeEach
+    void commit(@TempDir Path folder) {
+        repository = new TestingRepository(folder);
+        repository.jobs("a.nomad", "b.nomad", "c.nomad", "d.hcl");
+        repository.write("nonet.yaml", JOBS);
+        repository.commit();
+    }
+
+    @Test
+    void aDeletedJobIsLeftOutOfItsChangeAndOfAllLaterRuns(@TempDir Path clone) {
+        repository.git("rm", "a.nomad", "d.hcl");
+        assertThat(repository.namesChangedSince("HEAD")).isEmpty();
+
+        repository.commit();
+        repository.git("clone", "--depth=1", repository.folder.toUri().toString(), clone.toString());
+        assertThat(List.of(repository, new TestingRepository(clone))).allSatisfy(one -> {
+            assertThat(one.namesChangedSince("HEAD")).isEmpty();
+            assertThat(one.all().jobs()).map(JobEntry::name).containsExactly("b");
+            assertThat(one.all().notes()).singleElement().asString().contains("a.nomad", "nonet.yaml:2");
+        });
+    }
+
+    @Test
+    void theRestOfAnEntryIsTried() {
+        repository.git("rm", "c.nomad");
+
+        assertThat(repository.changedSince("HEAD").jobs())
+                .flatMap(JobEntry::files)
+                .containsExactly(repository.folder.resolve("b.nomad"));
+    }
+
+    @Test
+    void aMistypedPathStays() {
+        repository.write("nonet.yaml", JOBS.replace("a.nomad", "aa.nomad"));
+        assertThat(repository.namesChangedSince("HEAD")).containsExactly("a");
+
+        repository.commit();
+        assertThat(repository.all().jobs()).map(JobEntry::name).contains("a");
+    }
+}
