@@ -216,12 +216,16 @@ class FaultsIT {
         Machine machine = cluster.machine("consul-2");
         String address = machine.address();
         machine.exec(COMMAND, List.of("cp", "/etc/hostname", "/var/lib/consul/kept"));
+        machine.run(COMMAND, "cannot write to /run", List.of("touch", "/run/forgotten"));
         try (Injection down = chaos.inject(new MachineFault("consul-2"))) {
             down.awaitEffect();
             down.heal();
             assertThat(down.awaitHealed()).contains(address);
         }
         cluster.readiness().recover(READY_AGAIN);
+        assertThat(machine.exec(COMMAND, List.of("ls", "/run")).stdout())
+                .contains("lock")
+                .doesNotContain("forgotten");
         assertThat(machine.exec(COMMAND, List.of("hostname", "-I")).stdout()).contains(address);
         assertThat(machine.exec(COMMAND, List.of("cat", "/var/lib/consul/kept")).stdout())
                 .isEqualTo("consul-2\n");

@@ -41,7 +41,9 @@ final class ResultParts {
             failures.add(FindingType.NOT_SURVIVED.finding(result.reason()));
         }
         failures.removeIf(counts.negate());
-        failures.sort(Comparator.comparing(FindingType::gravityOf).thenComparing(FindingType.FAILED_REQUESTS::matches));
+        failures.sort(Comparator.comparing(FindingType::gravityOf)
+                .thenComparing(ResultParts::isShortOutage)
+                .thenComparing(FindingType.FAILED_REQUESTS::matches));
         causes = ofKind(Finding.CAUSE, result);
         causes.removeIf(FindingType.ONLY_INSTANCE::matches);
         advice = new ArrayList<>(result.advice());
@@ -83,6 +85,12 @@ final class ResultParts {
                     take(causes, one -> failures.isEmpty() || Findings.isAny(one, ownCauses)),
                     take(advice, one -> failures.isEmpty() || stanzas.contains(one.stanza()))));
         }
+    }
+
+    /** Whether a gap counts as one depends on the host's speed, so the failed requests tell it better. */
+    private static boolean isShortOutage(Finding failure) {
+        return FindingType.OUTAGE.matches(failure)
+                && failure.duration().filter(time -> time.toSeconds() < 15).isPresent();
     }
 
     private boolean isDowntime(Finding failure) {

@@ -74,9 +74,15 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
                     : Optional.empty();
             return verdict + " – job " + risk.orElse(ProblemTitle.of(problems.get(0))) + ".";
         }
+        boolean wasDown =
+                tried.stream().anyMatch(one -> SingleText.downtime(one).toSeconds() > 0);
         return verdict + " – " + TrialSummary.ofDisturbances(tried) + "."
                 + TrialClaims.of(tried).stream()
-                        .map(claim -> " " + TrialClaims.sentence(claim))
+                        .map(claim -> wasDown
+                                        && claim.id().equals(Claim.ANSWERS)
+                                        && claim.state().equals(Claim.SHOWN)
+                                ? " Recovery: verified."
+                                : " " + TrialClaims.sentence(claim))
                         .collect(Collectors.joining());
     }
 
