@@ -14,16 +14,19 @@ import io.nonet.pipeline.internal.repository.Accepted;
 import io.nonet.pipeline.internal.repository.FindingText;
 import io.nonet.reports.model.JobFinding;
 import io.nonet.reports.model.JobFinding.Kind;
+import io.nonet.reports.model.JobFinding.Place;
 import io.nonet.reports.model.JobReport;
 import io.nonet.reports.model.JobReport.Status;
 import io.nonet.reports.model.RepositoryReport;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,14 +76,18 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
                         && one.id().equals(failure.id())
                         && one.text().contains(failure.text())));
         if (!problems.isEmpty()) {
+            // These places know which lines a change has touched.
+            Set<Place> places = new HashSet<>();
+            shown.stream()
+                    .filter(one -> one.kind() == Kind.FAILURE && one.isOfDisturbance() && places.add(one.place()))
+                    .forEach(one -> lines.add(heading(one)));
             Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
                     .forEach(text -> lines.addAll(Paragraphs.wrap(text)));
             lines.addAll(new ProblemText(tried, name -> shown(job, name), isVerbose).lines(problems));
         }
         for (JobFinding finding : shown) {
             if (problems.isEmpty() || finding.kind() != Kind.FAILURE || !finding.isOfDisturbance()) {
-                lines.add("  " + shown(finding.place().file()) + ":"
-                        + finding.place().line() + ": " + finding.title());
+                lines.add(heading(finding));
                 finding.text()
                         .lines()
                         .filter(line -> !line.isBlank())
@@ -100,6 +107,10 @@ record RepositoryOutput(RepositoryReport report, JobResults results, String file
             entries.forEach(line -> lines.add("      " + line));
         }
         return lines;
+    }
+
+    private String heading(JobFinding finding) {
+        return "  " + shown(finding.place().file()) + ":" + finding.place().line() + ": " + finding.title();
     }
 
     private String shown(String path) {
