@@ -44,7 +44,11 @@ public record JobFilter(
         Optional<ChangedJobs> changed = revision.map(base -> Changes.since(file.folder(), base))
                 .or(() -> Changes.uncommitted(file.folder()))
                 .map(changes -> new ChangedJobs(file, changes));
+        changed.ifPresent(ChangedJobs::refuseNewEmptyPatterns);
         if (changed.isPresent() && names.isEmpty()) {
+            file.emptyPatterns()
+                    .forEach(pattern -> notes.add("No job file matches " + pattern.text()
+                            + ". Correct it, or remove it from " + file.name() + ":" + pattern.line() + "."));
             List<JobEntry> left = new ArrayList<>();
             for (JobEntry job : jobs) {
                 List<Path> removed = changed.get().removedFiles(job);

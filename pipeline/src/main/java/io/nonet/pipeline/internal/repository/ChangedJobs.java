@@ -46,9 +46,7 @@ public final class ChangedJobs {
 
     private Optional<JobsFile> readOld() {
         try {
-            return inputs.isChanged(file.path())
-                    ? changes.oldText(file.path()).map(text -> file.withText(text, false))
-                    : Optional.of(file);
+            return inputs.isChanged(file.path()) ? changes.oldText(file.path()).map(file::withText) : Optional.of(file);
         } catch (WrongFileException e) {
             return Optional.empty();
         }
@@ -88,6 +86,13 @@ public final class ChangedJobs {
                                         .isPresent()
                                 && (removed.mayBeIncomplete() || removed.include(path))))
                 .toList();
+    }
+
+    /** Throws for a pattern without files that the changes have added: it cannot have lost them. */
+    public void refuseNewEmptyPatterns() {
+        file.refuseEmptyPatternsUnless(text -> old.stream()
+                .flatMap(former -> former.emptyPatterns().stream())
+                .anyMatch(pattern -> pattern.text().equals(text)));
     }
 
     private boolean hasLostAFile(JobEntry job) {

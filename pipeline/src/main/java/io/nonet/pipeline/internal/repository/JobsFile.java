@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,13 +31,23 @@ import java.util.stream.Stream;
  * @param defaults a job without a name and without files
  */
 public record JobsFile(
-        Path path, String name, List<Key> keys, List<JobEntry> jobs, JobEntry defaults, List<Exclusion> exclusions) {
+        Path path,
+        String name,
+        List<Key> keys,
+        List<JobEntry> jobs,
+        JobEntry defaults,
+        List<Exclusion> exclusions,
+        List<EmptyPattern> emptyPatterns) {
     public static final int MOST_JOBS = 2000;
+
+    /** A pattern of {@code each} that matches no job file, with the name and the line of its entry. */
+    public record EmptyPattern(String text, String entry, int line) {}
 
     public JobsFile {
         keys = List.copyOf(keys);
         jobs = List.copyOf(jobs);
         exclusions = List.copyOf(exclusions);
+        emptyPatterns = List.copyOf(emptyPatterns);
     }
 
     /**
@@ -49,7 +61,9 @@ public record JobsFile(
             // Git knows no other name of its folder.
             Path real = path.resolveSibling("").toRealPath().resolve(String.valueOf(path.getFileName()));
             JobEntry none = new JobEntry("", 1, List.of(), Optional.empty(), List.of(), List.of(), Settings.NONE);
-            return new JobsFile(real, name, keys, List.of(), none, List.of()).withText(text, true);
+            JobsFile file = new JobsFile(real, name, keys, List.of(), none, List.of(), List.of()).withText(text);
+            file.refuseEmptyPatternsUnless(file::mayHaveLostItsFiles);
+            return file;
         } catch (IOException e) {
             throw new WrongFileException("Cannot read " + name + ": " + FileErrors.reason(e), e);
         }
@@ -60,12 +74,8 @@ public record JobsFile(
         return requireNonNull(path.getParent());
     }
 
-    /**
-     * The same file if it had this text.
-     *
-     * @param isCurrent whether each pattern must match a file
-     */
-    JobsFile withText(String text, boolean isCurrent) {
+    /** The same file if it had this text. */
+    JobsFile withText(String text) {
         JobsReader read = new JobsReader(name, text, folder(), keys);
         Set<Path> taken =
                 read.jobs.stream().flatMap(job -> job.files.stream()).collect(Collectors.toCollection(HashSet::new));
@@ -74,11 +84,12 @@ public record JobsFile(
                 .map(job -> job.name)
                 .collect(Collectors.toCollection(HashSet::new));
         List<JobEntry> all = new ArrayList<>();
+        List<EmptyPattern> empty = new ArrayList<>();
         for (Block job : read.jobs) {
             if (job.each.isEmpty()) {
                 all.add(entry(job.name, job.files.stream().distinct().toList(), read.defaults, job));
             }
-            for (Path file : found(job, isCurrent)) {
+            for (Path file : found(job, empty::add)) {
                 if (read.exclusions.stream().noneMatch(excluded -> excluded.has(file)) && taken.add(file)) {
                     String relative = folder().relativize(file).toString();
                     String shorter = JobSearch.withoutEndings(relative);
@@ -90,7 +101,7 @@ public record JobsFile(
             }
         }
         return new JobsFile(
-                path, name, keys, all, entry("", List.of(), read.defaults, new Block("", 1)), read.exclusions);
+                path, name, keys, all, entry("", List.of(), read.defaults, new Block("", 1)), read.exclusions, empty);
     }
 
     boolean excludes(Path file) {
@@ -117,16 +128,26 @@ public record JobsFile(
                 .toList();
     }
 
-    private List<Path> found(Block job, boolean mustMatch) {
+    private List<Path> found(Block job, Consumer<EmptyPattern> empty) {
         List<Path> files = new ArrayList<>();
         for (String pattern : job.each) {
             List<Path> some = new FilePattern(folder(), pattern).jobFiles();
-            if (some.isEmpty() && mustMatch && !mayHaveLostItsFiles(pattern)) {
-                throw wrong(job.line, "jobs." + job.name + ".each: expected job files at " + pattern + ", found none");
+            if (some.isEmpty()) {
+                empty.accept(new EmptyPattern(pattern, job.name, job.line));
             }
             files.addAll(some);
         }
         return files;
+    }
+
+    void refuseEmptyPatternsUnless(Predicate<String> isExcused) {
+        for (EmptyPattern pattern : emptyPatterns) {
+            if (!isExcused.test(pattern.text)) {
+                throw wrong(
+                        pattern.line,
+                        "jobs." + pattern.entry + ".each: expected job files at " + pattern.text + ", found none");
+            }
+        }
     }
 
     private boolean mayHaveLostItsFiles(String pattern) {

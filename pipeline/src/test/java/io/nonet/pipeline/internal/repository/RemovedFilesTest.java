@@ -1,6 +1,7 @@
 package io.nonet.pipeline.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nonet.pipeline.testing.TestingRepository;
 import java.nio.file.Path;
@@ -33,7 +34,10 @@ class RemovedFilesTest {
         assertThat(List.of(repository, new TestingRepository(clone))).allSatisfy(one -> {
             assertThat(one.namesChangedSince("HEAD")).isEmpty();
             assertThat(one.all().jobs()).map(JobEntry::name).containsExactly("b");
-            assertThat(one.all().notes()).singleElement().asString().contains("a.nomad", "nonet.yaml:2");
+            assertThat(one.all().notes())
+                    .satisfiesExactlyInAnyOrder(
+                            note -> assertThat(note).contains("a.nomad", "nonet.yaml:2"),
+                            note -> assertThat(note).contains("*.hcl", "nonet.yaml:4"));
         });
     }
 
@@ -44,6 +48,18 @@ class RemovedFilesTest {
         assertThat(repository.changedSince("HEAD").jobs())
                 .flatMap(JobEntry::files)
                 .containsExactly(repository.folder.resolve("b.nomad"));
+    }
+
+    @Test
+    void aMistypedPatternIsRefusedEvenWithoutTheHistory(@TempDir Path clone) {
+        repository.write("nonet.yaml", JOBS.replace("*.hcl", "*.hlc"));
+        repository.commit();
+        repository.git("clone", "--depth=2", repository.folder.toUri().toString(), clone.toString());
+        TestingRepository shallow = new TestingRepository(clone);
+        assertThat(new RemovedFiles(clone).mayBeIncomplete()).isTrue();
+
+        assertThat(List.of(repository, shallow)).allSatisfy(one -> assertThatThrownBy(() -> one.changedSince("HEAD~1"))
+                .hasMessageContainingAll("nonet.yaml:4", "*.hlc"));
     }
 
     @Test
