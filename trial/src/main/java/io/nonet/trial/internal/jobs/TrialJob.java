@@ -285,9 +285,13 @@ public final class TrialJob {
                         .contains(one.status()));
     }
 
-    /** Whether the last three allocations of an instance have failed. By default Nomad then waits for two minutes. */
+    /** Whether the last three allocations of an instance have failed, and the default delay now makes Nomad wait for two minutes. */
     public boolean keepsFailing() {
+        List<Group> withDefaultDelay = groups.stream()
+                .filter(group -> group.block().reschedule().delay().isEmpty())
+                .toList();
         return running.allocations().stream()
+                .filter(one -> withDefaultDelay.stream().anyMatch(group -> group.has(one)))
                 .sorted(Comparator.comparingLong(Allocation::createIndex).reversed())
                 .collect(Collectors.groupingBy(Allocation::name))
                 .values()
