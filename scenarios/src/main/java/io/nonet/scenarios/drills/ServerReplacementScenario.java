@@ -61,8 +61,9 @@ public record ServerReplacementScenario(Cluster cluster, Story story) implements
         try (Drill drill = new Drill(cluster, story)) {
             AgentSystem consul = cluster.consulSystem();
             List<NodeSpec> old = consul.servers();
-            // As long as a server with much data may need to catch up.
-            cluster.shell(leader(consul)).run("consul operator autopilot set-config -server-stabilization-time=10m");
+            // No new server counts as healthy now, like one that has much data to catch up on. A long stabilization
+            // time would not do: autopilot ignores it until the leader has led for that long.
+            cluster.shell(leader(consul)).run("consul operator autopilot set-config -last-contact-threshold=1ns");
             for (NodeSpec server : old.subList(0, 2)) {
                 NodeChanges.on(cluster).add(Role.CONSUL_SERVER);
                 step("switch " + server.name() + " off at once", cluster.machine(server)::powerOff);
