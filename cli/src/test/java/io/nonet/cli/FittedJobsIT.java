@@ -155,7 +155,8 @@ class FittedJobsIT {
 
         assertThat(jobs).extracting(job -> job.path("canRun").asBoolean()).containsExactly(false, false, true, false);
         assertThat(jobs.at("/0/missing").toString()).contains("windows", "qemu", "--var");
-        assertThat(jobs.at("/1/missing").toString()).contains("jinja2");
+        // The advice takes the one that this computer has.
+        assertThat(jobs.at("/1/missing").toString()).containsAnyOf("jinja2 ", "ansible ");
         assertThat(jobs.at("/2/advice").findValuesAsText("stanza")).containsExactly("shutdown_delay");
         assertThat(folder.resolve("runs")).doesNotExist();
     }
