@@ -73,7 +73,7 @@ public record Repository(
     }
 
     /**
-     * The file that the options choose. Empty if there is none, or it has no jobs.
+     * The file that the options choose. Empty if there is none, or it has no entries for jobs.
      *
      * @throws WrongFileException if its jobs are wrong
      */
@@ -85,7 +85,7 @@ public record Repository(
                                 .matcher(InputFile.text(path))
                                 .find())
                 .map(path -> JobsFile.read(path, host.shown(path.toString()), TrialKeys.IN_FILE))
-                .filter(file -> !file.jobs().isEmpty());
+                .filter(file -> !file.jobs().isEmpty() || !file.emptyPatterns().isEmpty());
     }
 
     /**

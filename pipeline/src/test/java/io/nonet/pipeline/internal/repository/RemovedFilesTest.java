@@ -42,6 +42,18 @@ class RemovedFilesTest {
     }
 
     @Test
+    void theLastJobOfARepositoryMayBeDeleted() {
+        repository.git("rm", "a.nomad", "b.nomad", "c.nomad");
+        repository.write("nonet.yaml", "jobs:\n  more: {each: '*.hcl'}\n");
+        repository.commit();
+        repository.git("rm", "d.hcl");
+        repository.commit();
+
+        assertThat(repository.namesChangedSince("HEAD~1")).isEmpty();
+        assertThat(repository.all().notes()).singleElement().asString().contains("*.hcl", "nonet.yaml:2");
+    }
+
+    @Test
     void theRestOfAnEntryIsTried() {
         repository.git("rm", "c.nomad");
 
