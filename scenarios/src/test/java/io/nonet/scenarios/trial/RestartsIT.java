@@ -11,10 +11,14 @@ import io.nonet.scenarios.trial.MistakenJob.Mistake;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What Nomad does, and leaves undone, for a task that hangs, keeps failing, or lacks what it needs to start. */
 @Tag("trial")
@@ -67,6 +71,29 @@ class RestartsIT {
                         artifact {
                           source = "http://${attr.unique.network.ip-address}:8099/empty.txt"
                         }""")).against(Disturbance.LOST_ARTIFACTS).run(cluster);
+
+        result.requireSurvived();
+        assertThat(result.findings("no-artifact")).hasSize(1);
+    }
+
+    @Test
+    void aSystemJobIsNotBlamedForTheInstanceThatTheTrialHasStopped(Cluster cluster, @TempDir Path folder)
+            throws IOException {
+        JobFile job = RealServers.changed(
+                        RealServers.changed(
+                                sound("task-consul-system-host"),
+                                "port \"http\" {}",
+                                "port \"http\" { static = 8098 }"),
+                        "restart {",
+                        """
+                        artifact { source = "http://localhost/page.txt" }
+                        restart {
+                          mode     = "delay"
+                          interval = "15s"
+                        """)
+                .withArtifact("page", Files.writeString(folder.resolve("page.txt"), "page"));
+
+        TrialResult result = Trial.of(job).against(Disturbance.LOST_ARTIFACTS).run(cluster);
 
         result.requireSurvived();
         assertThat(result.findings("no-artifact")).hasSize(1);

@@ -108,9 +108,7 @@ final class LostArtifacts implements Disturber {
                             clients,
                             client -> client.run(Polling.SOON, "cannot block the servers of artifacts", block)));
             long since = stage.cluster.timeline().nanos();
-            stage.story.step(
-                    "have Nomad replace " + Phrases.name(instance),
-                    () -> job.running.nomad().allocations().stop(instance.id()));
+            stage.story.step("have Nomad replace " + Phrases.name(instance), () -> job.replace(group, instance));
             stage.waits.until(
                     "a download fails",
                     group.shutdownDelay().plus(Group.MAX_KILL_TIMEOUT).plus(Polling.SOON),

@@ -277,6 +277,21 @@ public final class TrialJob {
                         && (group.block().reschedule().isOff() || !hasPlans());
     }
 
+    /** Has Nomad stop an instance and start another. For a system job that takes a second evaluation, once the instance has ended. */
+    public void replace(Group group, Allocation instance) {
+        var allocations = running.nomad().allocations();
+        allocations.stop(instance.id());
+        if (model.isSystem()) {
+            new Waits(running.cluster().timeline())
+                    .forCluster(
+                            Phrases.name(instance) + " has ended",
+                            group.shutdownDelay().plus(Waits.RECOVERY),
+                            Waits.that(() ->
+                                    allocations.read(instance.id()).stream().allMatch(Allocation::isEnded)));
+            running.nomad().jobs().evaluate(running.id());
+        }
+    }
+
     private boolean hasPlans() {
         var history = running.nomad().jobs().history(running.id());
         return history.evaluations().stream()

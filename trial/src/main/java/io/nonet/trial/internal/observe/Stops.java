@@ -80,9 +80,8 @@ final class Stops {
         Allocation instance = last.allocation();
         watch(group, instance);
         new Story(cluster.timeline())
-                .step(
-                        "stop " + Phrases.name(instance) + " to see whether it writes files then",
-                        () -> jobs.of(group).running.nomad().allocations().stop(instance.id()));
+                .step("stop " + Phrases.name(instance) + " to see whether it writes files then", () -> jobs.of(group)
+                        .replace(group, instance));
         new Waits(cluster.timeline())
                 .until("it has stopped", Waits.RECOVERY, Waits.that(() -> toldToStop(group, instance)
                         .isPresent()));
