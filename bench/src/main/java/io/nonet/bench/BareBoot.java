@@ -10,6 +10,7 @@ import io.nonet.cluster.Place;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
 import io.nonet.topology.Addresses;
@@ -34,7 +35,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.awaitility.Awaitility;
 
 /**
  * Boots a cluster of nine nodes once without containers, and prints the milliseconds from the first started process to readiness.
@@ -142,8 +142,7 @@ final class BareBoot implements Provisioner {
     }
 
     private static void awaitPort(BareMachine machine, Port port) {
-        Awaitility.await(machine.node().name() + " listens at " + port.number())
-                .pollDelay(Duration.ZERO)
+        Waiting.await(machine.node().name() + " listens at " + port.number())
                 .pollInterval(POLL)
                 .atMost(LIMIT)
                 .ignoreExceptionsInstanceOf(IOException.class)

@@ -13,6 +13,7 @@ import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
@@ -25,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 
 /**
  * Measures how long partitions of nine nodes, and of a service, take: to cut the links, to prove that, to heal them and to prove that. For comparison it cuts
@@ -96,7 +96,7 @@ record FaultBench(Cluster cluster, Figures figures) {
             }
           }
         }""", true));
-        Awaitility.await("the service is healthy")
+        Waiting.await("the service is healthy")
                 .atMost(COMMAND_LIMIT)
                 .until(
                         () -> cluster.consul().health().passing("db").size(),
@@ -159,7 +159,7 @@ record FaultBench(Cluster cluster, Figures figures) {
         to.write(List.of(program("echo")));
         to.services().stop(Service.NOMAD);
         run(to, "setsid " + FOLDER + "echo " + Port.NOMAD_HTTPS.number() + " </dev/null >/dev/null 2>&1 &");
-        Awaitility.await("the echo listens")
+        Waiting.await("the echo listens")
                 .atMost(COMMAND_LIMIT)
                 .ignoreExceptions()
                 .until(() -> !talk(from, to, BYPASS).isEmpty());

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
 import java.io.IOException;
@@ -141,23 +141,23 @@ record FaultJournal(ClusterDirectory directory) {
      * a machine.
      */
     <T> T locked(Supplier<T> change) {
-        return Parallel.map(List.of(directory.faultsLock()), file -> {
-                    synchronized (PROCESS_LOCK) {
-                        try (FileChannel channel = OwnerOnly.openForLock(file)) {
-                            // Closing the file releases its lock.
-                            channel.lock();
-                            return change.get();
-                        } catch (NoSuchFileException e) {
-                            throw new EnvironmentUnusableException(
-                                    "The cluster was removed meanwhile: there is no folder " + directory.path() + ".",
-                                    "Launch it again with nonet up.",
-                                    e);
-                        } catch (IOException e) {
-                            throw unusable("lock", file, e);
-                        }
-                    }
-                })
-                .get(0);
+        Path file = directory.faultsLock();
+        return Waiting.uninterruptibly(() -> {
+            synchronized (PROCESS_LOCK) {
+                try (FileChannel channel = OwnerOnly.openForLock(file)) {
+                    // Closing the file releases its lock.
+                    channel.lock();
+                    return change.get();
+                } catch (NoSuchFileException e) {
+                    throw new EnvironmentUnusableException(
+                            "The cluster was removed meanwhile: there is no folder " + directory.path() + ".",
+                            "Launch it again with nonet up.",
+                            e);
+                } catch (IOException e) {
+                    throw unusable("lock", file, e);
+                }
+            }
+        });
     }
 
     private static EnvironmentUnusableException unusable(String verb, Path file, IOException cause) {

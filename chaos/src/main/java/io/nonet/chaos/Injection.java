@@ -7,6 +7,7 @@ import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
@@ -14,7 +15,6 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,8 +199,7 @@ public final class Injection implements AutoCloseable {
     private void awaitTokens(NodeSpec node) {
         Topology topology = chaos.cluster.topology();
         if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
-            Awaitility.await("Consul on " + node.name() + " accepts tokens")
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("Consul on " + node.name() + " accepts tokens")
                     .atMost(Duration.ofMinutes(1))
                     .ignoreExceptionsInstanceOf(ClientException.class)
                     .untilAsserted(() -> chaos.cluster.consul(node).agent().self());

@@ -7,6 +7,7 @@ import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -103,8 +103,7 @@ abstract class NodeMechanism extends Mechanism {
      */
     final void await(String what, Callable<Boolean> condition) {
         try {
-            Awaitility.await(target + " " + what)
-                    .pollDelay(Duration.ZERO)
+            Waiting.await(target + " " + what)
                     .atMost(machine.hostSpeed().stretch(limit))
                     .ignoreExceptionsInstanceOf(MachineException.class)
                     .until(condition);

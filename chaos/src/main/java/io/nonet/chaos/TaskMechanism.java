@@ -6,6 +6,7 @@ import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.TaskProbe.Seen;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +116,7 @@ class TaskMechanism extends Mechanism {
         TaskOrder known = order();
         AtomicReference<List<Seen>> last = new AtomicReference<>(List.of());
         try {
-            return Awaitility.await(what)
-                    .pollDelay(Duration.ZERO)
+            return Waiting.await(what)
                     .pollInSameThread()
                     .atMost(traffic.cluster().machines().get(0).hostSpeed().stretch(LIMIT))
                     .until(() -> known.probe(expectsEffect), all -> {

@@ -1,5 +1,6 @@
 package io.nonet.client;
 
+import io.nonet.client.internal.InterruptWatch;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -137,8 +138,10 @@ public final class ApiRequest {
 
     private ApiAnswer send(OkHttpClient.Builder client, Request request) {
         ApiAnswer answer;
-        try (Response response =
-                client.callTimeout(limit).build().newCall(request).execute()) {
+        Call call = client.callTimeout(limit).build().newCall(request);
+        InterruptWatch watch = new InterruptWatch(call::cancel);
+        try (watch;
+                Response response = call.execute()) {
             answer = new ApiAnswer(
                     name(request),
                     response.code(),
@@ -187,7 +190,8 @@ public final class ApiRequest {
                         call.cancel();
                     }
                 });
-        try {
+        InterruptWatch watch = new InterruptWatch(call::cancel);
+        try (watch) {
             Response response = call.execute();
             if (!decided.compareAndSet(false, true)) {
                 response.close();
@@ -243,6 +247,8 @@ public final class ApiRequest {
     /** Also closes the idle connections to this agent: they are probably broken, too. */
     private ApiUnreachableException unreachable(Request request, IOException failure) {
         http.connectionPool().evictAll();
-        return new ApiUnreachableException(name(request), "got no answer", limit, failure);
+        IOException cause =
+                Thread.currentThread().isInterrupted() ? new InterruptedIOException("interrupted") : failure;
+        return new ApiUnreachableException(name(request), "got no answer", limit, cause);
     }
 }

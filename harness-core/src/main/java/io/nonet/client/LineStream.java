@@ -1,6 +1,7 @@
 package io.nonet.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.internal.InterruptWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,7 +36,8 @@ public final class LineStream implements AutoCloseable {
      * @throws ApiUnreachableException when the connection is cut, stays silent for too long, or the stream is cancelled
      */
     public Optional<String> next() {
-        try {
+        InterruptWatch watch = new InterruptWatch(call::cancel);
+        try (watch) {
             return Optional.ofNullable(lines.readLine());
         } catch (IOException failure) {
             throw new ApiUnreachableException(name, "got no further data", silence, failure);

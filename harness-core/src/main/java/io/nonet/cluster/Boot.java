@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.vault.VaultClient;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -20,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -108,27 +108,24 @@ final class Boot {
         Vault vault = cluster.vault();
         AtomicReference<String> problem = new AtomicReference<>("it does not answer");
         try {
-            Awaitility.await("Vault admits Nomad")
-                    .pollDelay(Duration.ZERO)
-                    .atMost(within)
-                    .until(() -> {
-                        requireNoCrashLoop();
-                        try {
-                            if (vault.is(VaultClient.State.UNINITIALIZED)) {
-                                vault.initialize();
-                            }
-                            // With workload identities Nomad must run by now, and a server that runs tasks waits for
-                            // its Consul token.
-                            if (VaultAccess.usesIdentities(cluster.topology()) && vault.is(VaultClient.State.ACTIVE)) {
-                                awaitAgents(within);
-                            }
-                            vault.admitNomad();
-                            return true;
-                        } catch (ClientException e) {
-                            problem.set(String.valueOf(e.getMessage()));
-                            return false;
-                        }
-                    });
+            Waiting.await("Vault admits Nomad").atMost(within).until(() -> {
+                requireNoCrashLoop();
+                try {
+                    if (vault.is(VaultClient.State.UNINITIALIZED)) {
+                        vault.initialize();
+                    }
+                    // With workload identities Nomad must run by now, and a server that runs tasks waits for
+                    // its Consul token.
+                    if (VaultAccess.usesIdentities(cluster.topology()) && vault.is(VaultClient.State.ACTIVE)) {
+                        awaitAgents(within);
+                    }
+                    vault.admitNomad();
+                    return true;
+                } catch (ClientException e) {
+                    problem.set(String.valueOf(e.getMessage()));
+                    return false;
+                }
+            });
         } catch (ConditionTimeoutException e) {
             throw new NotReadyException(
                     cluster.name(),
@@ -151,8 +148,7 @@ final class Boot {
     private void awaitAgents(Duration within) {
         List<NodeSpec> nodes = cluster.topology().nodes();
         try {
-            Awaitility.await("all agents answer")
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("all agents answer")
                     .pollInterval(
                             (count, last) -> PAUSE_PER_AGENT.multipliedBy(silentAgents() + 3L * tokenProblems.size()))
                     .atMost(within)

@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Addresses;
@@ -99,7 +100,7 @@ public record ClusterLauncher(
         } catch (RuntimeException | Error e) {
             if (!onFailure.keep()) {
                 try {
-                    destroy(topology.name(), directory);
+                    Waiting.uninterruptibly(() -> destroy(topology.name(), directory));
                 } catch (RuntimeException leftover) {
                     e.addSuppressed(leftover);
                 }

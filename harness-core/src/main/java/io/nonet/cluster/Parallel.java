@@ -1,17 +1,21 @@
 package io.nonet.cluster;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs calls to many nodes in parallel. */
 public final class Parallel {
@@ -23,13 +27,22 @@ public final class Parallel {
 
     private Parallel() {}
 
-    /** Returns the results in the order of the items. If a call fails, throws its exception after all calls have ended. */
+    /**
+     * Returns the results in the order of the items. If a call fails, throws its exception after all calls have ended. An interrupt during
+     * the calls is passed on to them. An earlier one is not: such a thread is cleaning up.
+     */
     public static <T, R> List<R> map(List<T> items, Function<T, R> call) {
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
+        Callers callers = new Callers();
         List<CompletableFuture<R>> calls = items.stream()
-                .map(item -> CompletableFuture.supplyAsync(() -> call.apply(item), THREADS))
+                .map(item -> CompletableFuture.supplyAsync(() -> callers.run(() -> call.apply(item)), THREADS))
                 .toList();
+        CompletableFuture<Void> all = CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0]));
+        if (!wasInterrupted) {
+            callers.await(all);
+        }
         try {
-            CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0])).join();
+            all.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof RuntimeException known) {
                 throw known;
@@ -68,5 +81,42 @@ public final class Parallel {
     /** Runs all tasks in parallel and returns when all have ended. If one fails, throws its exception. */
     public static void run(List<Runnable> tasks) {
         forEach(tasks, Runnable::run);
+    }
+
+    /** The threads of some calls, for as long as they work on them. */
+    private static final class Callers {
+        private final Set<Thread> working = new HashSet<>();
+        private boolean isInterrupted;
+
+        <R> R run(Supplier<R> call) {
+            synchronized (this) {
+                working.add(Thread.currentThread());
+                if (isInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            try {
+                return call.get();
+            } finally {
+                synchronized (this) {
+                    working.remove(Thread.currentThread());
+                }
+            }
+        }
+
+        /** Returns when all have ended, or have been interrupted like this thread. */
+        void await(CompletableFuture<Void> all) {
+            try {
+                all.get();
+            } catch (ExecutionException expected) {
+                // The caller gets it from the future.
+            } catch (InterruptedException e) {
+                synchronized (this) {
+                    isInterrupted = true;
+                    working.forEach(Thread::interrupt);
+                }
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.nonet.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.nonet.client.ClientException;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** The steps and waits of what an operator does to a running cluster. Each is recorded, so that the run shows the procedure. */
@@ -97,19 +97,14 @@ record Procedure(Cluster cluster) {
     Optional<String> lastProblem(Duration limit, Supplier<Optional<String>> problem, BooleanSupplier isHopeless) {
         AtomicReference<Optional<String>> last = new AtomicReference<>(Optional.of("the first look did not end"));
         try {
-            Awaitility.await()
-                    .pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofMillis(100))
-                    .dontCatchUncaughtExceptions()
-                    .atMost(limit)
-                    .until(() -> {
-                        Optional<String> now = look(problem);
-                        // The limit interrupts a look that is under way, which then says nothing about the cluster.
-                        if (!Thread.currentThread().isInterrupted()) {
-                            last.set(now);
-                        }
-                        return now.isEmpty() || isHopeless.getAsBoolean();
-                    });
+            Waiting.await("cluster " + cluster.name()).atMost(limit).until(() -> {
+                Optional<String> now = look(problem);
+                // The limit interrupts a look that is under way, which then says nothing about the cluster.
+                if (!Thread.currentThread().isInterrupted()) {
+                    last.set(now);
+                }
+                return now.isEmpty() || isHopeless.getAsBoolean();
+            });
         } catch (ConditionTimeoutException e) {
             // The last problem says more.
         }

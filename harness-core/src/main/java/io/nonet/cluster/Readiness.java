@@ -6,6 +6,7 @@ import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -229,21 +229,12 @@ public final class Readiness {
     /** @param help called after each check that failed */
     private void await(Duration limit, List<List<Condition>> wanted, Runnable help) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
-        Thread waiting = Thread.currentThread();
-        // A thread that was interrupted before is cleaning up, and needs the cluster for that.
-        boolean interruptible = !waiting.isInterrupted();
+
         Runnable signOfLife = every(LONG_WAIT, LONG_WAIT, () -> cluster.timeline()
                 .record(new Observation.LogLine(
                         "nonet", "wait", "the cluster has " + limit.toSeconds() + " s in all to get ready")));
         try {
-            Awaitility.await("cluster " + cluster.name() + " is ready")
-                    // Awaitility itself would go on waiting, also after a test's @Timeout.
-                    .failFast(
-                            "interrupted while waiting for cluster " + cluster.name(),
-                            () -> interruptible && waiting.isInterrupted())
-                    .pollDelay(Duration.ZERO)
-                    // Awaitility's default, which a test may have changed.
-                    .pollInterval(Duration.ofMillis(100))
+            Waiting.await("cluster " + cluster.name() + " is ready")
                     .atMost(limit)
                     .until(() -> {
                         // First only the conditions that failed last time. Once they hold, all are checked together.

@@ -9,6 +9,7 @@ import io.nonet.client.vault.VaultClient;
 import io.nonet.client.vault.VaultClient.State;
 import io.nonet.cluster.internal.Patience;
 import io.nonet.cluster.internal.VaultReset;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.internal.WorkloadIdentities;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** The Vault server of a running cluster: its seal, Nomad's access to it, and its reset. Thread-safe. */
@@ -109,10 +109,7 @@ public final class Vault {
         machine().write(List.of(new MachineFile(VaultServer.UNSEAL_REQUEST, request, NodeFiles.SECRET)));
         unseal();
         try {
-            Awaitility.await("an active Vault")
-                    .pollDelay(Duration.ZERO)
-                    .atMost(TO_OPEN)
-                    .until(() -> is(State.ACTIVE));
+            Waiting.await("an active Vault").atMost(TO_OPEN).until(() -> is(State.ACTIVE));
         } catch (ConditionTimeoutException e) {
             throw new MachineException(
                     node.name(),

@@ -6,13 +6,13 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Listening;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.config.MachineFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -80,7 +80,7 @@ public final class BrowserContainer implements AutoCloseable {
     /** @throws EnvironmentUnusableException if a driver that has reported its port does not listen there on this host */
     static void awaitOnThisHost(URI driver, Duration limit) {
         try {
-            Awaitility.await().pollDelay(Duration.ZERO).atMost(limit).until(() -> Listening.at(driver));
+            Waiting.await("the browser").atMost(limit).until(() -> Listening.at(driver));
         } catch (ConditionTimeoutException e) {
             throw new EnvironmentUnusableException(
                     "The browser runs, but does not answer at " + driver

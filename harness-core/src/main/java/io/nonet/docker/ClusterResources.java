@@ -13,6 +13,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.TopologyText;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.Removal;
 import io.nonet.docker.internal.StoreVolume;
 import io.nonet.docker.internal.TemporaryContainer;
@@ -214,7 +215,8 @@ record ClusterResources(
         boolean hostCgroups = mayHaveHostCgroups();
         Optional<String> image = hostCgroups ? helperImage(docker) : Optional.empty();
         boolean hasEmptyStore = StoreVolume.isEmptyIn(docker, containers);
-        Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId()));
+        Waiting.uninterruptibly(() ->
+                Parallel.forEach(PARALLEL, containers, container -> Removal.ofContainer(docker, container.getId())));
         if (hasEmptyStore) {
             StoreVolume.remove(docker);
         }

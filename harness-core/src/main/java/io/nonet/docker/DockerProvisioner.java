@@ -17,6 +17,7 @@ import io.nonet.cluster.ProvisionedCluster;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.TopologyText;
 import io.nonet.cluster.VersionCheck;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Subnet;
@@ -278,13 +279,13 @@ public final class DockerProvisioner implements Provisioner {
         HostPorts ports = ClusterResources.find(docker(), topology.name()).ports();
         // Servers come first, so that they elect a leader while clients are created. If this fails, it throws once no
         // call is in progress any more, so that a removal finds all containers.
-        Parallel.forEach(PARALLEL, topology.nodes(), node -> {
+        Waiting.uninterruptibly(() -> Parallel.forEach(PARALLEL, topology.nodes(), node -> {
             Map<String, String> labels = Labels.ofNode(labels(topology.name(), lease), node);
             var container = new MachineContainer(docker(), topology, node, addresses.of(node), ports, labels);
             container.create(withheld);
             container.start(files);
             started.accept(node);
-        });
+        }));
         ClusterResources created = ClusterResources.find(docker(), topology.name());
         if (created.count() == 0) {
             throw new EnvironmentUnusableException(

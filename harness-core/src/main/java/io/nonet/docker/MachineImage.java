@@ -7,6 +7,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
+import io.nonet.client.internal.InterruptWatch;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.ShutdownHook;
 import io.nonet.cluster.UnfinishedFile;
@@ -236,7 +237,9 @@ final class MachineImage {
             process.destroy();
         }
         List<String> lines = new ArrayList<>();
-        try (BufferedReader output = process.inputReader(UTF_8)) {
+        InterruptWatch watch = new InterruptWatch(process.toHandle()::destroy);
+        try (watch;
+                BufferedReader output = process.inputReader(UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 lines.add(line);
                 if (!line.startsWith(REMEDY)) {

@@ -15,6 +15,7 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.Removal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
@@ -97,8 +97,7 @@ final class Ryuk {
                                     new PortBinding(Ports.Binding.bindIp("127.0.0.1"), ExposedPort.tcp(PORT))))
                     .exec();
             docker.startContainerCmd(name).exec();
-            return Awaitility.await("an answer of Ryuk")
-                    .pollDelay(Duration.ZERO)
+            return Waiting.await("an answer of Ryuk")
                     .atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(() -> register(port(docker, name)), Socket::isConnected);

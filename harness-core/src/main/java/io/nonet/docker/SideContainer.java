@@ -17,6 +17,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.FileArchive;
 import io.nonet.cluster.Listening;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.internal.Removal;
 import io.nonet.topology.config.MachineFile;
 import java.io.IOException;
@@ -36,7 +37,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
@@ -176,8 +176,7 @@ public final class SideContainer implements AutoCloseable {
         try (InputStream archive = FileArchive.of(files, owner)) {
             DockerMachine.unpack(docker, id, archive, "/");
             docker.startContainerCmd(id).exec();
-            Awaitility.await("readiness of " + name)
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("readiness of " + name)
                     .pollInterval(Duration.ofMillis(50))
                     .atMost(Duration.ofSeconds(30))
                     .failFast("it has exited", () -> !isUp())

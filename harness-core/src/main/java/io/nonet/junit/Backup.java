@@ -9,13 +9,12 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.IgnoredFolder;
+import io.nonet.cluster.internal.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,8 +70,7 @@ final class Backup {
 
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
-        return Awaitility.await("an answer of the leaders")
-                .pollDelay(Duration.ZERO)
+        return Waiting.await("an answer of the leaders")
                 .atMost(ClusterReset.LIMIT)
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(() -> inNomad() || (cluster.topology().hasConsul() && inConsul()), any -> true);

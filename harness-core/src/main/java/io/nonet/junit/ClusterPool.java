@@ -8,6 +8,7 @@ import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.ShutdownHook;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.junit.ClusterReset.StateNotRestoredException;
 import io.nonet.observe.Observation;
@@ -264,7 +265,7 @@ final class ClusterPool implements AutoCloseable {
     /** Removes a cluster unless it is kept. */
     private void remove(String cluster) {
         if (toRemove.contains(cluster)) {
-            launcher().destroy(cluster);
+            Waiting.uninterruptibly(() -> launcher().destroy(cluster));
             toRemove.remove(cluster);
         }
     }
@@ -289,8 +290,10 @@ final class ClusterPool implements AutoCloseable {
             // The process is being stopped, so the shutdown hook is already removing the clusters.
             return;
         }
-        attached.ifPresent(AttachedCluster::close);
-        removeAll();
+        Waiting.uninterruptibly(() -> {
+            attached.ifPresent(AttachedCluster::close);
+            removeAll();
+        });
     }
 
     /** Interrupts all launches, removes all clusters and ends all runs, because the process is being stopped. */

@@ -8,6 +8,7 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Judged;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Verdict;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -83,8 +83,7 @@ final class ClusterReset {
         try {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
-            Awaitility.await("clean state of cluster " + cluster.name())
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("clean state of cluster " + cluster.name())
                     .pollInterval(POLL)
                     .atMost(LIMIT)
                     .until(this::removeLeftovers);

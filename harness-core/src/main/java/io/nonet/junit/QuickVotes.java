@@ -10,13 +10,13 @@ import io.nonet.cluster.Access;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -40,8 +40,7 @@ final class QuickVotes implements AutoCloseable {
         for (AgentSystem system : cluster.systems()) {
             try {
                 // The return of a server often causes an election.
-                Awaitility.await()
-                        .pollDelay(Duration.ZERO)
+                Waiting.await("the leaders")
                         .pollInterval(Duration.ofMillis(100))
                         .atMost(Duration.ofSeconds(10))
                         .ignoreExceptionsMatching(

@@ -11,6 +11,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -244,8 +244,7 @@ public final class LinkControl {
     private static void awaitToxiproxy(Machine machine, String when) {
         String what = "the Toxiproxy of " + machine.node().name() + " answers " + when;
         try {
-            Awaitility.await(what)
-                    .pollDelay(Duration.ZERO)
+            Waiting.await(what)
                     .atMost(machine.hostSpeed().stretch(TOXIPROXY_START))
                     .ignoreExceptionsInstanceOf(LinkException.class)
                     .until(() -> !new Toxiproxy(machine).proxies().isEmpty());

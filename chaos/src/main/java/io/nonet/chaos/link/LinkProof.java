@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.chaos.link.Probe.Result;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.HostSpeed;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
@@ -24,7 +25,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 
 /**
  * Verifies that a network fault has its effect, or that it is gone. Probes all affected links from the node that connects, with each
@@ -266,7 +266,7 @@ public final class LinkProof {
         long start = clock.nanos();
         Map<Probe, Result> results = new HashMap<>();
         Set<Probe> open = new LinkedHashSet<>(probes);
-        Awaitility.await(failure).pollDelay(Duration.ZERO).forever().until(() -> {
+        Waiting.await(failure).forever().until(() -> {
             results.putAll(Probe.run(cluster, open, answerLimit, answerSpeed.get()));
             open.removeIf(probe -> expected.test(probe, requireNonNull(results.get(probe))));
             return open.isEmpty()

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.awaitility.core.TerminalFailureException;
 
 /**
  * Runs schedules of faults on a cluster, like Jepsen's nemesis. It injects each fault at its time, verifies its effect, heals it at its
@@ -130,8 +131,8 @@ public final class Nemesis {
         ScheduleResult run(Duration readyLimit) {
             try {
                 runSteps();
-            } catch (InterruptedException e) {
-                // Awaitility also throws it, without declaring it.
+            } catch (InterruptedException | TerminalFailureException e) {
+                // The second is that of an interrupted wait.
                 interrupted = true;
             } catch (Throwable e) {
                 heal().forEach(problem -> e.addSuppressed(new IllegalStateException(problem)));

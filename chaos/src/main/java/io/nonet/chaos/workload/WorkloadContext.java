@@ -6,6 +6,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -71,8 +71,7 @@ record WorkloadContext(Cluster cluster, String prefix, Random random) {
     /** Waits for a condition, and returns whether it was met in time. Ignores failed calls, and tries again. */
     static boolean await(Duration limit, Callable<Boolean> condition) {
         try {
-            Awaitility.await("the end of a workload")
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("the end of a workload")
                     .pollInterval(POLL)
                     .atMost(limit)
                     .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())

@@ -23,6 +23,7 @@ import io.nonet.cli.test.TortureOutcome.WorkloadResult;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
@@ -37,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +157,7 @@ final class TortureRunner implements AutoCloseable {
     /** Waits until enough requests have succeeded, but no longer than {@link #WARM_UP}. */
     private void awaitRequests(RunningWorkload running, long floor) {
         try {
-            Awaitility.await("enough requests")
+            Waiting.await("enough requests")
                     .pollInterval(POLL)
                     .atMost(WARM_UP)
                     .until(() -> running.acknowledgedSince(running.prefix(), 0) >= floor);

@@ -11,6 +11,7 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Owner;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
@@ -30,7 +31,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +166,7 @@ public final class HoldTunnelsCommand extends ClusterCommand {
         builder.environment().remove(ApiAccess.TOKEN);
         Process process = builder.start();
         try {
-            return Awaitility.await("SSH tunnels of cluster " + cluster)
+            return Waiting.await("SSH tunnels of cluster " + cluster)
                     .atMost(LIMIT)
                     .failFast(() -> !process.isAlive())
                     .until(() -> file.read().filter(tunnels -> tunnels.process() == process.pid()), Optional::isPresent)

@@ -1,5 +1,6 @@
 package io.nonet.digitalocean.ssh;
 
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.digitalocean.ssh.SshAccess.SshAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -138,10 +138,8 @@ final class ResumableConnection {
 
     private Optional<FrameSession> resume() {
         try {
-            return Awaitility.await()
+            return Waiting.await("a new session")
                     .pollInSameThread()
-                    .dontCatchUncaughtExceptions()
-                    .pollDelay(Duration.ZERO)
                     .pollInterval(PING_INTERVAL)
                     .atMost(RESUME_LIMIT)
                     .until(this::reconnect, next -> next.isPresent() || !isOpen);

@@ -7,6 +7,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.topology.Link;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
@@ -30,7 +31,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -285,8 +285,7 @@ public record SshMachine(Topology topology, NodeSpec node, String address, SshLi
         AtomicReference<String> last = new AtomicReference<>("not tried yet");
         AtomicInteger attempts = new AtomicInteger();
         try {
-            Awaitility.await(node.name() + " answers over SSH")
-                    .pollDelay(Duration.ZERO)
+            Waiting.await(node.name() + " answers over SSH")
                     .pollInterval(RETRY)
                     .atMost(limit)
                     .until(() -> {

@@ -2,8 +2,8 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.internal.Waiting;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Waits for conditions that agents report. */
@@ -24,13 +24,10 @@ public final class Polling {
      * @param alias what is awaited
      */
     public static ConditionFactory await(String alias, Duration limit) {
-        return Awaitility.await(alias)
-                .pollDelay(Duration.ZERO)
+        return Waiting.await(alias)
                 .pollInterval(POLL)
                 .atMost(limit)
-                // Awaitility itself would go on waiting.
-                .failFast("interrupted while waiting for " + alias, () -> Thread.currentThread()
-                        .isInterrupted())
+                .catchUncaughtExceptions()
                 // Thrown while servers start, or elect a leader.
                 .ignoreExceptionsMatching(e -> e instanceof NoAgreedLeaderException
                         || (e instanceof ClientException call && !call.isIncompleteAnswer()));

@@ -1,7 +1,7 @@
 package io.nonet.pipeline.internal.launch;
 
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.Parallel;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.junit.ClusterRun;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.RunFolder;
@@ -51,7 +51,7 @@ final class RecordedCluster implements TrialCluster {
 
     private synchronized Cluster borrow() {
         // An error on another cluster interrupts this thread, which could then not take back half a launch.
-        return isNew ? Parallel.map(List.of(run), ClusterRun::borrow).get(0) : run.borrow();
+        return isNew ? Waiting.uninterruptibly(run::borrow) : run.borrow();
     }
 
     @Override
