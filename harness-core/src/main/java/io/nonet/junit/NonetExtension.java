@@ -2,25 +2,19 @@ package io.nonet.junit;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Keep;
-import io.nonet.cluster.MachineException;
-import io.nonet.cluster.internal.StalledConnectionError;
-import io.nonet.observe.Observation;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Topology;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
@@ -143,34 +137,13 @@ public final class NonetExtension
         watchConnection(test, context);
     }
 
-    /** A test that fails after a stall gets a warning. A scenario then proves nothing, since it judges the cluster by its times. */
     private void watchConnection(Invocation<Void> test, ExtensionContext context) throws Throwable {
-        Cluster cluster = sessions.of(context).run.cluster();
-        Duration stalled = cluster.timeStalled();
+        StallWatch stalls = new StallWatch(sessions.of(context).run.cluster());
         try {
             test.proceed();
         } catch (RuntimeException | AssertionError failure) {
-            // A trial knows what a stall explains.
-            if (cluster.timeStalled().compareTo(stalled) > 0
-                    && !TestFailure.isAbort(failure)
-                    && cluster.timeline()
-                            .snapshot()
-                            .values(Observation.JobTried.class)
-                            .isEmpty()) {
-                if (context.getRequiredTestClass().isAnnotationPresent(Scenario.class) && dependsOnTiming(failure)) {
-                    throw new StalledConnectionError(Story.reason(failure), failure);
-                }
-                new Story(cluster.timeline()).warn(StalledConnectionError.DOUBT);
-            }
-            throw failure;
+            throw stalls.judge(failure, context.getRequiredTestClass().isAnnotationPresent(Scenario.class));
         }
-    }
-
-    private static boolean dependsOnTiming(Throwable failure) {
-        return failure instanceof AssertionError
-                || failure instanceof ConditionTimeoutException
-                || failure instanceof ClientException
-                || failure instanceof MachineException;
     }
 
     /** The dynamic tests of a factory share its run. JUnit does not tell the factory of their failures. */

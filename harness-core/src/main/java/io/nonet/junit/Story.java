@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
@@ -155,7 +156,7 @@ public final class Story {
         if (since == 0) {
             premise(name, expectation);
         } else {
-            check(name, expectation);
+            check(name, TimingError.unless(expectation));
         }
     }
 
@@ -189,7 +190,7 @@ public final class Story {
                         Optional.of(bound))
                 .withMeasurement(name));
         if (!within) {
-            throw new AssertionError(name + ": expected " + expected + " (" + bound.formula() + "), but was " + actual);
+            throw new TimingError(name + ": expected " + expected + " (" + bound.formula() + "), but was " + actual);
         }
     }
 }

@@ -117,7 +117,9 @@ final class TestSessions {
             Map<String, String> images) {
         Class<?> test = context.getRequiredTestClass();
         Optional<String> method = context.getTestMethod().map(Method::getName);
+        // The command nonet scenario run gives a repeated test its first seed as a parameter.
         long seed = settings.seed()
+                .or(() -> context.getConfigurationParameter("nonet.seed", Long::valueOf))
                 .orElseGet(() -> (long) ThreadLocalRandom.current().nextInt(SEED_LIMIT));
         RunRecord record = RunRecord.start(
                 settings.runs(),

@@ -10,6 +10,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
@@ -135,7 +136,9 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
         step("wait until each task runs once", await("no task runs twice", bound.twice()), () -> requireEachOnce(job));
         measure("time-to-stop-duplicate-task", since(healing), bound);
         step("wait until all links work again", cut::awaitHealed);
-        check("each task still runs once", await("each task once", SOON).during(STAYS_SO), () -> requireEachOnce(job));
+        check(
+                "each task still runs once",
+                Safety.within(await("each task once", SOON).during(STAYS_SO), () -> requireEachOnce(job)));
     }
 
     /** Asserts that each task runs once, both as a process and as reported by Nomad, on the same client. */

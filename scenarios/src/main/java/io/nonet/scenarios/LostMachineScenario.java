@@ -7,9 +7,11 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
@@ -69,10 +71,12 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
                     "wait for as long as a replacement usually takes at most",
                     await("the usual time", usual.plus(SOON)),
                     () -> assertThat(since(injection.orderedAt())).isGreaterThan(usual));
-            check("Nomad still takes the lost client for ready, and has not replaced its task", () -> {
-                assertThat(registered(lost).isReady()).as("ready").isTrue();
-                assertThat(nodes(job)).hasSize(COUNT).contains(lost.name());
-            });
+            check(
+                    "Nomad still takes the lost client for ready, and has not replaced its task",
+                    TimingError.unless(() -> {
+                        assertThat(registered(lost).isReady()).as("ready").isTrue();
+                        assertThat(nodes(job)).hasSize(COUNT).contains(lost.name());
+                    }));
         });
         checkCount(job);
     }
@@ -128,14 +132,13 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     private void checkCount(RunningJob job) {
         check(
                 "each task has one process after the machine's return",
-                await("running tasks", WorkloadStory.GET_HEALTHY),
-                () -> {
+                Safety.within(await("running tasks", WorkloadStory.GET_HEALTHY), () -> {
                     assertThat(nodes(job)).hasSize(COUNT);
                     assertThat(cluster.machines().stream()
                                     .flatMap(machine -> MachineProcess.matching(machine, "sleep 86421").stream()))
                             .as("processes")
                             .hasSize(COUNT);
-                });
+                }));
     }
 
     /** The client of each allocation that Nomad takes for running. */

@@ -10,10 +10,12 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.scenarios.internal.RaftLog;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.internal.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
@@ -325,10 +327,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     void checkNoLeader(List<NodeSpec> servers) {
         check(
                 "none of " + listed(servers) + " leads",
-                await("no leader among " + listed(servers), SOON),
-                () -> assertThat(servers)
+                Safety.within(await("no leader among " + listed(servers), SOON), () -> assertThat(servers)
                         .extracting(server -> log(server).lastState())
-                        .isSubsetOf(Optional.of("follower"), Optional.of("candidate")));
+                        .isSubsetOf(Optional.of("follower"), Optional.of("candidate"))));
     }
 
     private RaftLog log(NodeSpec server) {
@@ -370,9 +371,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     void checkNoWriteFailed(WriteTraffic traffic, Injection fault) {
         step("stop the writes", traffic::close);
         measure("longest-write-gap", traffic.longestGapAfter(fault.orderedAt()).toNanos() / 1e9, "s");
-        check("no write failed", () -> assertThat(traffic.attempts())
+        check("no write failed", TimingError.unless(() -> assertThat(traffic.attempts())
                 .as("writes sent, expected as many as were acknowledged")
-                .isEqualTo(traffic.acknowledged().size()));
+                .isEqualTo(traffic.acknowledged().size())));
     }
 
     /**
@@ -415,16 +416,16 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             // Raft counts an entry as applied when it passes it on; the server's state changes a little later.
             check(
                     server.name() + " has every acknowledged write",
-                    await(server.name() + " has applied its log", CAUGHT_UP_WITHIN),
-                    () -> requireAll(acknowledged, readFrom(server)));
+                    Safety.within(
+                            await(server.name() + " has applied its log", CAUGHT_UP_WITHIN),
+                            () -> requireAll(acknowledged, readFrom(server))));
         }
         check(
                 "all servers have the same data",
-                await("the same data on all servers", CAUGHT_UP_WITHIN),
-                () -> assertThat(Set.copyOf(
+                Safety.within(await("the same data on all servers", CAUGHT_UP_WITHIN), () -> assertThat(Set.copyOf(
                                 system.servers().stream().map(this::readFrom).toList()))
                         .as("different data sets on the servers")
-                        .hasSize(1));
+                        .hasSize(1)));
     }
 
     private Map<String, String> readFrom(NodeSpec server) {

@@ -15,6 +15,7 @@ import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
@@ -66,8 +67,9 @@ public record RevokedTokenScenario(Cluster cluster, Story story) implements Clus
         step("delete the token", () -> cluster.nomad().acl().deleteToken(token.accessorId()));
         check(
                 "Nomad refuses the token",
-                await("a refusal", SOON),
-                () -> requireForbidden(() -> deployer.jobs().list()));
+                Safety.within(
+                        await("a refusal", SOON),
+                        () -> requireForbidden(() -> deployer.jobs().list())));
         check(
                 "it can no longer stop its job",
                 () -> requireForbidden(() -> deployer.jobs().stop(spec.id(), false)));

@@ -120,16 +120,24 @@ record ScenarioRunner(
         }
     }
 
+    /** A test that was late while the connection was interrupted, with JUnit's id. */
+    private record Stalled(String id, long seed, TestOutcome outcome) {}
+
     private static void runAndRepeatStalled(
             Launcher launcher, LauncherDiscoveryRequestBuilder tests, ScenarioProgress progress, int repeats) {
         progress.stalled.clear();
         launcher.execute(tests.build(), progress);
-        if (repeats > 0 && !progress.stalled.isEmpty()) {
-            progress.say("Repeating " + HumanText.count(progress.stalled.size(), "test")
-                    + ", since the connection was interrupted.");
-            progress.outcomes.removeAll(progress.stalled.values());
-            LauncherDiscoveryRequestBuilder again = LauncherDiscoveryRequestBuilder.request();
-            progress.stalled.keySet().forEach(id -> again.selectors(selectUniqueId(id)));
+        if (repeats == 0) {
+            return;
+        }
+        for (Stalled test : List.copyOf(progress.stalled)) {
+            progress.say("Repeating " + test.outcome().test() + ", since the connection was interrupted.");
+            progress.outcomes.set(
+                    progress.outcomes.lastIndexOf(test.outcome()),
+                    test.outcome().repeated());
+            LauncherDiscoveryRequestBuilder again = LauncherDiscoveryRequestBuilder.request()
+                    .selectors(selectUniqueId(test.id()))
+                    .configurationParameter("nonet.seed", Long.toString(test.seed()));
             runAndRepeatStalled(launcher, again, progress, repeats - 1);
         }
     }
@@ -162,11 +170,11 @@ record ScenarioRunner(
         private final List<TestOutcome> outcomes = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
 
-        /** The outcomes that an interrupted connection has spoilt, by JUnit's ids of their tests. */
-        private final Map<String, TestOutcome> stalled = new LinkedHashMap<>();
+        private final List<Stalled> stalled = new ArrayList<>();
 
         private String scenario = "";
         private Instant started;
+        private long seed;
         private Optional<Path> folder = Optional.empty();
 
         ScenarioProgress(Terminal terminal, Clock clock) {
@@ -184,6 +192,7 @@ record ScenarioRunner(
             // JUnit reports the start of a test too late: only when its constructor has received a cluster.
             started = clock.instant();
             folder = Optional.of(run);
+            this.seed = seed;
             String sentence =
                     AnnotationSupport.findAnnotatedMethods(test, DisplayName.class, HierarchyTraversalMode.TOP_DOWN)
                             .stream()
@@ -210,7 +219,7 @@ record ScenarioRunner(
                 TestOutcome outcome = new TestOutcome(scenario, name(test), took, code(test, result), folder);
                 outcomes.add(outcome);
                 if (result.getThrowable().orElse(null) instanceof StalledConnectionError) {
-                    stalled.put(test.getUniqueId(), outcome);
+                    stalled.add(new Stalled(test.getUniqueId(), seed, outcome));
                 }
                 if (folder.isEmpty()) {
                     result.getThrowable().ifPresent(failure -> say("  " + failure));
@@ -266,6 +275,7 @@ record ScenarioRunner(
 
         int exitCode() {
             return tests.stream()
+                    .filter(test -> !test.wasRepeated())
                     .map(TestOutcome::code)
                     .min(Comparator.comparingInt(WORST_FIRST::indexOf))
                     // No test has run.
@@ -305,13 +315,23 @@ record ScenarioRunner(
          * @param test the name of its method, such as {@code consulElectsAnotherLeader}
          * @param code the exit code for this test alone
          * @param folder the run folder; empty if the test ended before it had one
+         * @param wasRepeated whether a later attempt counts instead
          */
-        record TestOutcome(String scenario, String test, Duration took, int code, Optional<Path> folder) {
+        record TestOutcome(
+                String scenario, String test, Duration took, int code, Optional<Path> folder, boolean wasRepeated) {
+            TestOutcome(String scenario, String test, Duration took, int code, Optional<Path> folder) {
+                this(scenario, test, took, code, folder, false);
+            }
+
+            TestOutcome repeated() {
+                return new TestOutcome(scenario, test, took, code, folder, true);
+            }
+
             String word() {
                 return switch (code) {
                     case ExitCode.OK -> "passed";
                     case ExitCode.FAILED -> "failed";
-                    case ExitCode.INCONCLUSIVE -> "inconclusive";
+                    case ExitCode.INCONCLUSIVE -> wasRepeated ? "inconclusive and repeated" : "inconclusive";
                     case ExitCode.USAGE -> "invalid input";
                     default -> "unsupported";
                 };

@@ -8,6 +8,8 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.topology.Topology;
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class ScenarioRunnerTest {
@@ -69,6 +74,15 @@ class ScenarioRunnerTest {
         assertThat(folder.resolve("runs/index.html")).content().contains("some-test");
     }
 
+    @Test
+    void aRepeatKeepsTheSeedAndTheFirstAttempt() {
+        ScenarioOutcomes outcomes = runner(StallsOnce.class).execute();
+
+        assertThat(outcomes.tests()).map(TestOutcome::code).startsWith(ExitCode.INCONCLUSIVE, ExitCode.OK);
+        assertThat(outcomes.folders()).contains(Path.of("attempt-1"), Path.of("attempt-2"));
+        assertThat(outcomes.exitCode()).isEqualTo(ExitCode.OK);
+    }
+
     private int run(Class<?>... tests) {
         return runner(tests).run();
     }
@@ -105,6 +119,28 @@ class ScenarioRunnerTest {
         void refuses() {
             TIMES.incrementAndGet();
             throw new TopologyException("name", "another one", "this one");
+        }
+    }
+
+    static final class StallsOnce {
+        @RegisterExtension
+        static final BeforeEachCallback RUN = context -> {
+            context.getStore(
+                            ExtensionContext.StoreScope.LAUNCHER_SESSION,
+                            ExtensionContext.Namespace.create(RunObserver.class))
+                    .get(RunObserver.class, RunObserver.class)
+                    .began(StallsOnce.class, "isLate", 77, Path.of("attempt-" + TIMES.incrementAndGet()));
+            if (TIMES.get() == 2) {
+                assertThat(context.getConfigurationParameter("nonet.seed")).contains("77");
+            }
+        };
+
+        @Test
+        @Tag("chosen")
+        void isLate() {
+            if (TIMES.get() == 1) {
+                throw new StalledConnectionError("late", new AssertionError());
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.topology.NodeSpec;
@@ -138,7 +139,7 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
     /** Does the same, and adds advice to the message if a request failed. */
     public void noneFailed(String prefix, ServiceTraffic traffic, String advice) {
         stop("stop the clients", prefix, traffic);
-        check("no request failed", () -> {
+        check("no request failed", TimingError.unless(() -> {
             List<Answered> failures = traffic.failures();
             if (!failures.isEmpty()) {
                 throw new AssertionError(failures.size() + " of "
@@ -150,7 +151,7 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
                         + (failures.size() > SHOWN ? "\n  …" : "")
                         + advice);
             }
-        });
+        }));
     }
 
     /**
@@ -195,9 +196,10 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         premise("Nomad and Consul were compared all the time", () -> assertThat(comparison.longestGap())
                 .as("the longest time without a comparison")
                 .isLessThanOrEqualTo(NomadConsulComparison.gapLimit()));
-        check("Nomad and Consul agreed on which services run where", () -> assertThat(comparison.mismatches())
+        check("Nomad and Consul agreed on which services run where", TimingError.unless(() -> assertThat(
+                        comparison.mismatches())
                 .as("disagreements, and how long each lasted")
-                .isEmpty());
+                .isEmpty()));
         measure(
                 "longest-disagreement-of-nomad-and-consul",
                 comparison.longestMismatch(),

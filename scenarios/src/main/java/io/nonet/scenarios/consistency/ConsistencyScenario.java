@@ -19,9 +19,11 @@ import io.nonet.chaos.workload.Workload;
 import io.nonet.client.consul.Consistency;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.junit.VacuousScenarioError;
 import io.nonet.scenarios.RaftStory;
 import io.nonet.scenarios.consistency.Promise.Guarantee;
 import io.nonet.scenarios.workload.ClusterStory;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -76,12 +79,38 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                             () -> restartAll(raft, workload));
             step("wait until the cluster is ready", () -> cluster.readiness().recover(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
+        } catch (RuntimeException | AssertionError late) {
+            // The calls so far may have shown something worse.
+            if (!Thread.currentThread().isInterrupted()) {
+                Stream.of(Consistency.values())
+                        .filter(mode -> isBroken(new Promise(mode, disturbance), workload))
+                        .forEach(mode -> judge(
+                                new Promise(mode, disturbance),
+                                workload.history().only(keys(workload, mode))));
+            }
+            throw late;
         }
         History history = workload.history();
         measure("longest time without an acknowledged write", longestWriteGap(history), "s");
+        Optional<VacuousScenarioError> undecided = Optional.empty();
         for (Consistency mode : Consistency.values()) {
-            judge(new Promise(mode, disturbance), history.only(keys(workload, mode)));
+            try {
+                judge(new Promise(mode, disturbance), history.only(keys(workload, mode)));
+            } catch (VacuousScenarioError e) {
+                // The next mode may have a violation.
+                undecided = Optional.of(e);
+            }
         }
+        if (undecided.isPresent()) {
+            throw undecided.get();
+        }
+    }
+
+    private boolean isBroken(Promise promise, RunningWorkload workload) {
+        History calls = workload.history().only(keys(workload, promise.mode()));
+        return judge(promise.guarantee() == Guarantee.LINEARIZABLE ? calls : calls.relaxed())
+                        .ruling()
+                == Ruling.VIOLATION;
     }
 
     private void injectAndHeal(String description, Fault fault, RunningWorkload workload) {
@@ -142,9 +171,9 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                         .isEmpty());
         if (promise.mode() == Consistency.STALE && promise.disturbance() == Disturbance.FOLLOWER_ISOLATED) {
             // Without a fault a follower is only milliseconds behind.
-            check("the isolated follower returned old values", () -> assertThat(relaxed.figures())
+            check("the isolated follower returned old values", TimingError.unless(() -> assertThat(relaxed.figures())
                     .hasEntrySatisfying("oldest, ns", oldest -> assertThat(oldest)
-                            .isGreaterThan(FAULT_TIME.dividedBy(2).toNanos())));
+                            .isGreaterThan(FAULT_TIME.dividedBy(2).toNanos()))));
         }
     }
 

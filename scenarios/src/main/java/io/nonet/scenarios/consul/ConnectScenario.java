@@ -10,6 +10,7 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.client.consul.Consistency;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -90,8 +91,8 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
                                 .isEmpty()));
                 long late = now();
                 check("both instances still answer", await("answers", SOON), () -> requireAnswers(traffic, late, 2));
-                check("no request has failed", () -> assertThat(traffic.failures())
-                        .noneMatch(answer -> answer.startNanos() > begin));
+                check("no request has failed", TimingError.unless(() -> assertThat(traffic.failures())
+                        .noneMatch(answer -> answer.startNanos() > begin)));
             }
         }
         awaitReady();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
@@ -168,7 +169,8 @@ final class Drill implements ClusterStory, AutoCloseable {
         measure("requests", requests.requests().size(), "requests");
         measure("failed-requests", requests.failures().size(), "requests");
         if (allowed == Loss.NOTHING) {
-            check("no request failed", () -> assertThat(requests.failures()).isEmpty());
+            check("no request failed", TimingError.unless(() -> assertThat(requests.failures())
+                    .isEmpty()));
         }
     }
 

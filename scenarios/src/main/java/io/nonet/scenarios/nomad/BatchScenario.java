@@ -12,6 +12,7 @@ import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
 import java.util.List;
@@ -96,8 +97,9 @@ public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
         checkEachRanOnce(children);
         check(
                 "no run started after the job was stopped",
-                await("runs of the periodic job", SOON).during(STABLE_TIME),
-                () -> assertThat(children(periodic.id())).hasSize(children.size()));
+                Safety.within(
+                        await("runs of the periodic job", SOON).during(STABLE_TIME),
+                        () -> assertThat(children(periodic.id())).hasSize(children.size())));
     }
 
     @Test
@@ -130,8 +132,9 @@ public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
         awaitEnded(retried.id(), KNOWN);
         check(
                 "each allocation ran the task three times, then Nomad gave up",
-                await("attempts", SOON).during(STABLE_TIME),
-                () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(Map.of("retried", 9)));
+                Safety.within(
+                        await("attempts", SOON).during(STABLE_TIME),
+                        () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(Map.of("retried", 9))));
         check("no attempt succeeded", () -> assertThat(marks().timesDone(Set.of("retried")))
                 .isEqualTo(Map.of("retried", 0)));
     }

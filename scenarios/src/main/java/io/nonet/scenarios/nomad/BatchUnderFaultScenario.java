@@ -13,6 +13,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.Replacement;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
 import java.time.Duration;
@@ -142,9 +143,9 @@ public record BatchUnderFaultScenario(Cluster cluster, Story story) implements B
         Machine machine = cluster.machine(client);
         check(
                 "no task runs on " + client + " any more",
-                await("no task process on " + client, SOON.plus(KILL_TIMEOUT)),
-                () -> assertThat(MachineProcess.matching(machine, MachineProcess.EXECUTOR))
-                        .isEmpty());
+                Safety.within(await("no task process on " + client, SOON.plus(KILL_TIMEOUT)), () -> assertThat(
+                                MachineProcess.matching(machine, MachineProcess.EXECUTOR))
+                        .isEmpty()));
         List<String> since = marks().allocationsBegunSince(before);
         measure("units-restarted-by-returned-client", since.size(), "units");
         check("no new allocation started work after the client's return", () -> assertThat(since)

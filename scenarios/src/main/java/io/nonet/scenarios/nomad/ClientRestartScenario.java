@@ -12,6 +12,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
 import io.nonet.scenarios.workload.RunningJob;
@@ -58,11 +59,10 @@ public record ClientRestartScenario(Cluster cluster, Story story) implements Clu
                 restartAgent(client, traffic);
                 check(
                         "the same allocation and the same process keep running",
-                        await("same task", SOON).during(STABLE_TIME),
-                        () -> {
+                        Safety.within(await("same task", SOON).during(STABLE_TIME), () -> {
                             assertThat(web.runningIds()).as("allocations").isEqualTo(allocations);
                             assertThat(processes(client)).as("processes").isEqualTo(processes);
-                        });
+                        }));
                 check("Consul lists exactly one instance, the same as before", () -> assertThat(instances(web))
                         .isEqualTo(instances));
                 check("the instance passes its checks", () -> assertThat(web).hasHealthyAllocations(1));

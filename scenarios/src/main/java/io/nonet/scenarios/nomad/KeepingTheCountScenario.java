@@ -11,6 +11,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.scenarios.Replacement;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.AgentsView;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.MachineProcess;
@@ -81,18 +82,23 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
             awaitReady();
             check(
                     "the job has its full count, and the client runs no old task",
-                    await("the full count", AgentsView.KNOWN_TO_SERVERS.plus(STOP_TIMEOUT))
-                            .during(STABLE_TIME),
-                    () -> {
-                        assertThat(web.running()).as("running allocations").hasSize(COUNT);
-                        assertThat(web.healthy()).as("healthy allocations").hasSize(COUNT);
-                        assertThat(processes())
-                                .as("old processes on %s", victim().name())
-                                .isEmpty();
-                        assertThat(workload.servicesOn(victim()))
-                                .as("old services on %s", victim().name())
-                                .isEmpty();
-                    });
+                    Safety.within(
+                            await("the full count", AgentsView.KNOWN_TO_SERVERS.plus(STOP_TIMEOUT))
+                                    .during(STABLE_TIME),
+                            () -> {
+                                assertThat(web.running())
+                                        .as("running allocations")
+                                        .hasSize(COUNT);
+                                assertThat(web.healthy())
+                                        .as("healthy allocations")
+                                        .hasSize(COUNT);
+                                assertThat(processes())
+                                        .as("old processes on %s", victim().name())
+                                        .isEmpty();
+                                assertThat(workload.servicesOn(victim()))
+                                        .as("old services on %s", victim().name())
+                                        .isEmpty();
+                            }));
         }
     }
 
@@ -117,11 +123,10 @@ public record KeepingTheCountScenario(Cluster cluster, Story story) implements C
                 awaitReady();
                 check(
                         "the same processes and allocations keep running",
-                        await("same tasks", SOON).during(STABLE_TIME),
-                        () -> {
+                        Safety.within(await("same tasks", SOON).during(STABLE_TIME), () -> {
                             assertThat(processes()).isEqualTo(processes);
                             assertThat(web.runningIds()).isEqualTo(before);
-                        });
+                        }));
                 workload.enoughAnswers("at the end", traffic, now());
                 workload.noneFailed(traffic);
             }

@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Needs;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -287,10 +288,10 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
                 .anyMatch(one -> Task.of(cluster.nomad(), one.allocation()).stream()
                         .flatMap(task -> task.stopRequestedAt().stream())
                         .anyMatch(told -> told.isBefore(one.at()))));
-        check("every slow request got its full answer", () -> assertThat(ended)
+        check("every slow request got its full answer", TimingError.unless(() -> assertThat(ended)
                 .allSatisfy(one -> assertThat(one.answer().body())
                         .as(one.answer().toString())
-                        .isEqualTo(("all of " + one.allocation() + "\n").repeat(SLOW_LINES))));
+                        .isEqualTo(("all of " + one.allocation() + "\n").repeat(SLOW_LINES)))));
     }
 
     private Drain drain(int client, DrainSpec spec) {

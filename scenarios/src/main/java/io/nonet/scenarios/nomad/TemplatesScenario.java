@@ -7,6 +7,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.RunningJob;
@@ -40,9 +41,11 @@ public record TemplatesScenario(Cluster cluster, Story story) implements Cluster
                 .contains("Task Setup"));
         KeyValues keys = cluster.consul().kv();
         step("create one of the two keys", () -> keys.put(COLOUR, "red"));
-        check("the task waits for the other key", await("no start", SOON).during(STABLE_TIME), () -> assertThat(
-                        Task.of(job, GROUP).events())
-                .doesNotContain("Started"));
+        check(
+                "the task waits for the other key",
+                Safety.within(
+                        await("no start", SOON).during(STABLE_TIME),
+                        () -> assertThat(Task.of(job, GROUP).events()).doesNotContain("Started")));
         step("create the other key", () -> keys.put(SIZE, "big"));
         check("the task starts with both values", () -> awaitOutput(job, "started: big and red"));
 
@@ -58,9 +61,11 @@ public record TemplatesScenario(Cluster cluster, Story story) implements Cluster
         check(
                 "the task restarts with the new value",
                 () -> awaitOutput(job, "started: big and red", "signalled: blue", "started: small and blue"));
-        check("the task restarted once, in the same allocation", await("restart on record", SOON), () -> assertThat(
-                        Task.of(job, GROUP).state().restarts())
-                .isEqualTo(1));
+        check(
+                "the task restarted once, in the same allocation",
+                Safety.within(
+                        await("restart on record", SOON),
+                        () -> assertThat(Task.of(job, GROUP).state().restarts()).isEqualTo(1)));
     }
 
     private void awaitOutput(RunningJob job, String... lines) {

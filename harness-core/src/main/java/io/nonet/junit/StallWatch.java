@@ -1,0 +1,51 @@
+package io.nonet.junit;
+
+import io.nonet.client.ClientException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.MachineException;
+import io.nonet.cluster.internal.StalledConnectionError;
+import io.nonet.cluster.internal.TimingError;
+import io.nonet.observe.Observation;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Decides what a stalled connection to the cluster means for a test that fails. It watches from its creation on. */
+final class StallWatch {
+    private final Cluster cluster;
+    private final Duration before;
+
+    StallWatch(Cluster cluster) {
+        this.cluster = cluster;
+        this.before = cluster.timeStalled();
+    }
+
+    /** Returns what the test fails with. A scenario that was only late after a stall proves nothing; a user's test gets a warning. */
+    Throwable judge(Throwable failure, boolean isScenario) {
+        // A trial knows what a stall explains.
+        boolean isTrial = !cluster.timeline()
+                .snapshot()
+                .values(Observation.JobTried.class)
+                .isEmpty();
+        if (cluster.timeStalled().compareTo(before) <= 0 || TestFailure.isAbort(failure) || isTrial) {
+            return failure;
+        }
+        if (!isScenario) {
+            new Story(cluster.timeline()).warn(StalledConnectionError.DOUBT);
+            return failure;
+        }
+        boolean hidesViolation = Stream.of(failure.getSuppressed())
+                .anyMatch(later -> later instanceof AssertionError && !isOfTiming(later));
+        return isOfTiming(failure) && !hidesViolation
+                ? new StalledConnectionError(Story.reason(failure), failure)
+                : failure;
+    }
+
+    private static boolean isOfTiming(Throwable failure) {
+        return failure instanceof TimingError
+                || failure instanceof VacuousScenarioError
+                || failure instanceof ConditionTimeoutException
+                || failure instanceof ClientException
+                || failure instanceof MachineException;
+    }
+}
