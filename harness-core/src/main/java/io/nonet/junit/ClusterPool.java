@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,6 +49,9 @@ final class ClusterPool implements AutoCloseable {
     private static final Duration LIFETIME = Duration.ofHours(12);
     /** How long to wait for launches when the process is stopped. Surefire kills a forked process 30 s after it was told to stop. */
     private static final long LAUNCH_STOP_SECONDS = 10;
+
+    /** The same for the nodes' logs. */
+    private static final long LOGS_STOP_SECONDS = 10;
 
     private final Supplier<Provisioner> connect;
     private final Path workingDirectory;
@@ -242,8 +246,12 @@ final class ClusterPool implements AutoCloseable {
     /** Throws if the process is being stopped, because clusters are then removed while tests use them. */
     private void requireNotStopping() {
         if (stopping) {
-            throw new EnvironmentUnusableException("This test run is being stopped.", "Start it again.");
+            throw beingStopped();
         }
+    }
+
+    static EnvironmentUnusableException beingStopped() {
+        return new EnvironmentUnusableException("This test run is being stopped.", "Start it again.");
     }
 
     private void keepOrRemove(String cluster, boolean keep) {
@@ -303,6 +311,7 @@ final class ClusterPool implements AutoCloseable {
             launcher().provisioner().giveUp();
         }
         launching.forEach(Thread::interrupt);
+        reportRuns();
         removeAll();
         try {
             // A launch may have created something after the first removal. The second one finds it.
@@ -315,6 +324,19 @@ final class ClusterPool implements AutoCloseable {
         removeAll();
         attached.ifPresent(AttachedCluster::stop);
         runs.forEach(TestRun::recordInterrupt);
+    }
+
+    /** Before the removal, which takes the logs with it, and which must not wait long for them. */
+    private void reportRuns() {
+        CompletableFuture.runAsync(
+                        () -> Parallel.forEach(List.copyOf(runs), TestRun::reportExit),
+                        task -> new Thread(task).start())
+                .orTimeout(LOGS_STOP_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(failure -> {
+                    LOG.warn("Not all logs were saved: {}", failure.toString());
+                    return null;
+                })
+                .join();
     }
 
     /** The cluster of all tests with the same topology. It is launched for the first one. */

@@ -7,7 +7,6 @@ import io.nonet.cluster.Keep;
 import io.nonet.cluster.Provisioner;
 import io.nonet.cluster.RunRecord;
 import io.nonet.docker.DockerProvisioner;
-import io.nonet.observe.Judged;
 import io.nonet.observe.RunFolder;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
@@ -145,22 +144,6 @@ public final class ClusterRun implements AutoCloseable {
             }
         } finally {
             release.run();
-        }
-    }
-
-    private static final class NotPassed extends RuntimeException implements Judged {
-        private static final long serialVersionUID = 1L;
-
-        private final Verdict verdict;
-
-        NotPassed(Verdict verdict, String reason) {
-            super(reason);
-            this.verdict = verdict;
-        }
-
-        @Override
-        public Verdict verdict() {
-            return verdict;
         }
     }
 }

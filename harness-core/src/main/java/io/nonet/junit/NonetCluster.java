@@ -9,11 +9,8 @@ import io.nonet.topology.Topology;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,13 +34,15 @@ import org.testcontainers.lifecycle.TestLifecycleAware;
  * thread-safe.
  *
  * <p>If you start it yourself, the run's verdict is that of the tests that have ended before {@link #stop}; stop it in {@code @AfterAll}.
- * Without a stop, the run ends as interrupted.
+ * Without a stop, it is that of all tests until the process ends. If Nonet does not see how a test ends, the run is inconclusive, and has the
+ * logs.
  *
  * <p>It reads the system properties of {@link NonetExtension}, but {@code nonet.cluster} only after {@link #orRunning}.
  */
 public final class NonetCluster implements Startable, TestLifecycleAware {
     private static final Logger LOG = LoggerFactory.getLogger(NonetCluster.class);
-    private static final Set<NonetCluster> STARTED = ConcurrentHashMap.newKeySet();
+    /** How JUnit's id of a single test ends, unlike that of a class or a factory. */
+    private static final Pattern ONE_TEST = Pattern.compile("/\\[(method|test-template-invocation):[^/]*$");
 
     private final Topology topology;
     /** The class that created it. */
@@ -52,10 +51,6 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     private final boolean mayUseRunning;
 
     private @Nullable Running running;
-    /** JUnit's ids of the classes and tests that use it, with which the ids of their tests begin; empty if they are unknown. */
-    private final Set<String> users = ConcurrentHashMap.newKeySet();
-    /** All tests that have ended since the start, including others that ran in parallel. */
-    private final Queue<EndedTest> ended = new ConcurrentLinkedQueue<>();
 
     private NonetCluster(Topology topology, Class<?> owner, boolean mayUseRunning) {
         this.mayUseRunning = mayUseRunning;
@@ -63,10 +58,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         this.owner = owner;
     }
 
-    /** @param failure empty if it has passed */
-    private record EndedTest(String id, Optional<TestFailure> failure) {}
-
-    private record Running(TestRun run, PoolUse use) {}
+    private record Running(TestRun run, PoolUse use, SeenTests tests) {}
 
     /** A cluster of this topology, not started yet. It gets a unique name instead of the topology's. */
     public static NonetCluster of(Topology topology) {
@@ -120,13 +112,14 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
                 clusters.prepareImage(request),
                 "# run the tests that use the NonetCluster of " + owner.getName(),
                 clock);
-        Running started = new Running(new TestRun(record, request.keep()), use);
+        Running started = new Running(new TestRun(record, request.keep()), use, SeenTests.open());
+        started.run().reportAtExit(started.tests()::failures);
         try {
             record.timeline().addListener(new TestLog());
             clusters.lend(request, started.run());
             running = started;
-            STARTED.add(this);
         } catch (RuntimeException | Error e) {
+            started.tests().close();
             try (use) {
                 started.run().finishTests(List.of(new TestFailure("the launch", owner, e)));
             }
@@ -139,16 +132,10 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     public void stop() {
         Running was = running;
         running = null;
-        STARTED.remove(this);
-        List<Optional<TestFailure>> own = ended.stream()
-                .filter(test -> users.isEmpty() || users.stream().anyMatch(test.id()::startsWith))
-                .map(EndedTest::failure)
-                .toList();
-        ended.clear();
-        users.clear();
         if (was != null) {
+            was.tests().close();
             try {
-                was.run().finishTests(TestFailure.ofOneRun(own));
+                was.run().finishTests(was.tests().failures());
             } finally {
                 was.use().close();
             }
@@ -158,20 +145,24 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
     /** Called by Testcontainers before each test that uses the cluster, or before the class if its tests share it. */
     @Override
     public void beforeTest(TestDescription description) {
-        users.add(description.getTestId());
+        if (running != null) {
+            running.tests().addUser(description.getTestId());
+        }
     }
 
     /** Called by Testcontainers after each test that used the cluster, or after the class if its tests share it. */
     @Override
     public void afterTest(TestDescription description, Optional<Throwable> throwable) {
-        throwable.ifPresent(failure -> ended.add(new EndedTest(
-                description.getTestId(),
-                Optional.of(new TestFailure(description.getFilesystemFriendlyName(), owner, failure)))));
-    }
-
-    /** Tells all running clusters of a test that has ended, with its failure unless it has passed. */
-    static void testEnded(String id, Supplier<Optional<TestFailure>> failure) {
-        STARTED.forEach(cluster -> cluster.ended.add(new EndedTest(id, failure.get())));
+        // A class ends without an exception even if its tests have failed.
+        if (running != null
+                && (throwable.isPresent()
+                        || ONE_TEST.matcher(description.getTestId()).find())) {
+            running.tests()
+                    .add(
+                            description.getTestId(),
+                            throwable.map(failure ->
+                                    new TestFailure(description.getFilesystemFriendlyName(), owner, failure)));
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -14,6 +15,23 @@ import org.opentest4j.TestAbortedException;
  * listener by itself.
  */
 public final class NonetClusterListener implements TestExecutionListener {
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        SeenTests.planStarted();
+    }
+
+    @Override
+    public void testPlanExecutionFinished(TestPlan plan) {
+        SeenTests.planEnded();
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        if (test.isTest()) {
+            SeenTests.testStarted(test.getUniqueId());
+        }
+    }
+
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (test.isTest() || result.getThrowable().isPresent()) {
@@ -27,7 +45,7 @@ public final class NonetClusterListener implements TestExecutionListener {
     }
 
     private static void ended(TestIdentifier test, Optional<Throwable> thrown) {
-        NonetCluster.testEnded(
+        SeenTests.testEnded(
                 test.getUniqueId(),
                 () -> thrown.map(failure -> new TestFailure(test.getDisplayName(), classOf(test), failure)));
     }

@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Redaction;
+import io.nonet.observe.Verdict;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -29,12 +30,31 @@ record TestFailure(String test, Class<?> testClass, Throwable thrown) {
 
     private static final int MOST_LINES = 200;
 
+    /** In place of the results that Nonet has not seen. */
+    static TestFailure unseen() {
+        return withoutResult(
+                "Nonet has not seen how the tests on this cluster ended, so only your build's own report tells whether they passed."
+                        + " For a verdict here, use @NonetTest, or stop a NonetCluster in @AfterAll.");
+    }
+
+    /** In place of the results of tests that the end of the process has cut short. */
+    static TestFailure interrupted() {
+        return withoutResult(TestRun.INTERRUPTED);
+    }
+
+    private static TestFailure withoutResult(String reason) {
+        return new TestFailure("the tests", Object.class, new NotPassed(Verdict.INCONCLUSIVE, reason));
+    }
+
     /**
-     * The failures that count for tests with one run. That is skipped only if all of them were.
+     * The failures that count for tests with one run. That is skipped only if all of them were. Without any result it does not pass.
      *
      * @param results empty for a test that has passed
      */
     static List<TestFailure> ofOneRun(List<Optional<TestFailure>> results) {
+        if (results.isEmpty()) {
+            return List.of(unseen());
+        }
         boolean areAllSkipped = results.stream()
                 .allMatch(result -> result.filter(TestFailure::isAborted).isPresent());
         return results.stream()

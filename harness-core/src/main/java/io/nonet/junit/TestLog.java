@@ -58,7 +58,7 @@ final class TestLog implements ObservationListener {
     /** Writes the page of a run that has ended, and says where it is. An error in that must not hide the test's own. */
     static void showPage(RunFolder folder) {
         try {
-            ServiceLoader.load(PageWriter.class)
+            ServiceLoader.load(PageWriter.class, PageWriter.class.getClassLoader())
                     .findFirst()
                     .ifPresentOrElse(
                             pages -> LOG.warn(

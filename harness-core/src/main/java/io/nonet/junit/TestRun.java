@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,12 +33,16 @@ final class TestRun implements LaunchFailure {
 
     private static final Logger LOG = LoggerFactory.getLogger(TestRun.class);
 
+    static final String INTERRUPTED = "interrupted";
+
     private final RunRecord record;
     private final Keep keepPolicy;
 
     private volatile @Nullable Cluster cluster;
     private volatile Runnable giveBack = () -> {};
     private volatile Consumer<Cluster> beforeEnd = any -> {};
+    private volatile Optional<Supplier<List<TestFailure>>> atExit = Optional.empty();
+    private boolean isRecorded;
     private volatile boolean isGivenBack;
     private volatile boolean finished;
     private volatile boolean hasEvidence;
@@ -99,7 +104,12 @@ final class TestRun implements LaunchFailure {
      */
     void finish(@Nullable Throwable failure) {
         try {
-            recordEnd(failure);
+            if (failure != null && ShutdownHook.isProcessEnding()) {
+                // The exception comes from the interrupt, and says nothing about the cluster.
+                recordInterrupt();
+            } else {
+                recordEnd(failure);
+            }
         } finally {
             finished = true;
             giveBack();
@@ -108,15 +118,45 @@ final class TestRun implements LaunchFailure {
 
     /** Ends the run of JUnit tests with the worst of their failures. Records the stack traces, and writes the page if one has failed. */
     void finishTests(List<TestFailure> failures) {
-        Throwable worst = worst(failures.stream().map(TestFailure::thrown));
         try {
-            failures.forEach(
-                    failure -> timeline().record(failure.observation(timeline().redaction())));
+            if (ShutdownHook.isProcessEnding()) {
+                reportExit();
+            } else {
+                recordTests(failures);
+            }
         } finally {
-            finish(worst);
+            finished = true;
+            giveBack();
         }
-        if (!failures.stream().allMatch(TestFailure::isAborted) && !ShutdownHook.isProcessEnding()) {
+    }
+
+    private synchronized void recordTests(List<TestFailure> failures) {
+        if (isRecorded) {
+            return;
+        }
+        isRecorded = true;
+        try {
+            failures.stream()
+                    .filter(failure -> !(failure.thrown() instanceof NotPassed))
+                    .forEach(failure ->
+                            timeline().record(failure.observation(timeline().redaction())));
+        } finally {
+            recordEnd(worst(failures.stream().map(TestFailure::thrown)));
+        }
+        if (!failures.stream().allMatch(TestFailure::isAborted)) {
             TestLog.showPage(folder());
+        }
+    }
+
+    /** Gives the run these failures, with logs and a page, if the process ends before it is finished. */
+    void reportAtExit(Supplier<List<TestFailure>> failures) {
+        atExit = Optional.of(failures);
+    }
+
+    /** Ends the record because the process is ending; see {@link #reportAtExit}. Does nothing if it has a verdict. */
+    void reportExit() {
+        if (!finished) {
+            atExit.ifPresentOrElse(failures -> recordTests(failures.get()), this::recordInterrupt);
         }
     }
 
@@ -160,15 +200,10 @@ final class TestRun implements LaunchFailure {
 
     /** Ends the record because the process is being stopped; does nothing if it has a verdict. */
     void recordInterrupt() {
-        record.finish(Verdict.INCONCLUSIVE, "interrupted");
+        record.finish(Verdict.INCONCLUSIVE, INTERRUPTED);
     }
 
     private void recordEnd(@Nullable Throwable failure) {
-        if (failure != null && ShutdownHook.isProcessEnding()) {
-            // The exception comes from the interrupt, and says nothing about the cluster.
-            recordInterrupt();
-            return;
-        }
         RunFinished result = result(failure);
         boolean needsExplaining = result.verdict() != Verdict.PASSED && !TestFailure.isAbort(failure);
         Optional.ofNullable(cluster).ifPresent(beforeEnd);

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** A test or a test class, with its run and its cluster. It is in JUnit's store, which closes it at their end. */
 final class TestSession implements AutoCloseable {
@@ -28,6 +30,9 @@ final class TestSession implements AutoCloseable {
         this.seed = seed;
         this.isObserved = isObserved;
         this.hasStarted = context.getTestMethod().isEmpty();
+        if (!isObserved) {
+            run.reportAtExit(() -> List.of(TestFailure.interrupted()));
+        }
     }
 
     /** Notes that JUnit runs the test. Until then it may turn out to be disabled. */
@@ -58,10 +63,15 @@ final class TestSession implements AutoCloseable {
     @Override
     public void close() {
         context.getExecutionException().ifPresent(failure -> failed(context, failure));
-        List<TestFailure> failures = TestFailure.ofOneRun(results);
-        if (!hasStarted && failures.isEmpty()) {
+        if (!hasStarted && results.isEmpty()) {
             run.cancel();
-        } else if (isObserved) {
+            return;
+        }
+        if (results.isEmpty() && !AnnotationSupport.isAnnotated(context.getTestMethod(), TestFactory.class)) {
+            results.add(Optional.empty());
+        }
+        List<TestFailure> failures = TestFailure.ofOneRun(results);
+        if (isObserved) {
             run.finish(TestRun.worst(failures.stream().map(TestFailure::thrown)));
         } else {
             run.finishTests(failures);

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.RunRecord;
+import io.nonet.cluster.ShutdownHook;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -62,7 +63,7 @@ final class TestSessions {
 
     /** Gives a run to what has failed before it asked for a cluster, such as a test whose application does not start. */
     void failed(ExtensionContext context, Throwable failure) {
-        if (recorded.contains(context.getUniqueId()) || observer(context) != null) {
+        if (recorded.contains(context.getUniqueId()) || observer(context) != null || ShutdownHook.isProcessEnding()) {
             return;
         }
         try {
@@ -85,6 +86,10 @@ final class TestSessions {
 
     /** Begins the run of a test or of a class's set-up, and borrows a cluster. If that fails, the run ends with the reason. */
     private TestSession begin(ExtensionContext context) {
+        if (ShutdownHook.isProcessEnding()) {
+            // JUnit goes on with the next test, which must not get a run.
+            throw ClusterPool.beingStopped();
+        }
         ClassPath.check();
         RunSettings settings = RunSettings.of(System.getProperties());
         ClusterRequest request = request(context, settings);

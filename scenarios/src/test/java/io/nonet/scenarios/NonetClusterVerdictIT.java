@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.testcontainers.junit.jupiter.Container;
@@ -43,13 +44,36 @@ class NonetClusterVerdictIT {
         assertThat(run(Restarted.class)).map(run -> end(run).verdict()).containsExactly(Verdict.FAILED, Verdict.PASSED);
     }
 
-    /** Runs tests that fail on purpose, and returns their runs in order. Their own folder keeps them out of the build's report. */
+    @Test
+    void runWhoseTestsWereNotSeenIsInconclusiveAndKeepsItsLogs() throws IOException {
+        Path run = run(
+                        Shared.class,
+                        LauncherConfig.builder()
+                                .enableTestExecutionListenerAutoRegistration(false)
+                                .build())
+                .get(0);
+
+        assertThat(end(run).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(run.resolve("report.html")).exists();
+        assertThat(run.resolve("nodes")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void runThatEndsWithinATestDoesNotPass() throws IOException {
+        assertThat(run(StoppedInATest.class)).map(run -> end(run).verdict()).containsExactly(Verdict.INCONCLUSIVE);
+    }
+
     private List<Path> run(Class<?> tests) throws IOException {
+        return run(tests, LauncherConfig.builder().build());
+    }
+
+    /** Runs tests that fail on purpose, and returns their runs in order. Their own folder keeps them out of the build's report. */
+    private List<Path> run(Class<?> tests, LauncherConfig launcher) throws IOException {
         Path runs = folder.resolve("runs");
         Properties before = (Properties) System.getProperties().clone();
         System.setProperty("nonet.runs", runs.toString());
         try {
-            LauncherFactory.create()
+            LauncherFactory.create(launcher)
                     .execute(LauncherDiscoveryRequestBuilder.request()
                             .selectors(selectClass(tests))
                             .build());
@@ -92,5 +116,22 @@ class NonetClusterVerdictIT {
     static class Restarted extends FailsThenPasses {
         @Container
         final NonetCluster nonet = NonetCluster.of(SmallTopology.WITHOUT_CLIENTS);
+    }
+
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class StoppedInATest {
+        static final NonetCluster NONET = NonetCluster.of(SmallTopology.WITHOUT_CLIENTS);
+
+        @Test
+        void startsIt() {
+            NONET.start();
+        }
+
+        @Test
+        void stopsItAndFails() {
+            try (NONET) {
+                throw new AssertionError("on purpose");
+            }
+        }
     }
 }

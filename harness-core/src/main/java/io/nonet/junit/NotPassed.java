@@ -1,0 +1,21 @@
+package io.nonet.junit;
+
+import io.nonet.observe.Judged;
+import io.nonet.observe.Verdict;
+
+/** The end of a run that has not passed, although no test has thrown an exception. */
+final class NotPassed extends RuntimeException implements Judged {
+    private static final long serialVersionUID = 1L;
+
+    private final Verdict verdict;
+
+    NotPassed(Verdict verdict, String reason) {
+        super(reason);
+        this.verdict = verdict;
+    }
+
+    @Override
+    public Verdict verdict() {
+        return verdict;
+    }
+}
