@@ -7,6 +7,7 @@ import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Keep;
 import io.nonet.digitalocean.Quote;
 import io.nonet.digitalocean.internal.Binaries;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.topology.Topology;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -84,6 +85,7 @@ public final class CloudRun extends CommandOptions {
      */
     public int run(CliContext context, Topology topology, String command, ToIntFunction<String> work) {
         Quote quote = quote(context, topology);
+        CommandReport.removeEarlier(context.host());
         String name = quote.plan().topology().name();
         AtomicReference<BigDecimal> cost = new AtomicReference<>(quote.minimum());
         int exit = launch.accept(context, quote, ClusterLauncher.DEFAULT_LIMIT, Keep.NEVER, command)

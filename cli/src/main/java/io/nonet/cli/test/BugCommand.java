@@ -7,7 +7,7 @@ import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.VersionCheck;
 import io.nonet.junit.ScenarioDescription;
-import io.nonet.pipeline.internal.findings.Pages;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.Bugs;
 import io.nonet.topology.Agent;
@@ -106,6 +106,12 @@ public final class BugCommand extends CliCommand {
     }
 
     private int run(Map<String, Topology> topologies) {
+        try (CommandReport report = new CommandReport(context.host(), "nonet bug")) {
+            return run(topologies, report);
+        }
+    }
+
+    private int run(Map<String, Topology> topologies, CommandReport report) {
         Table table = new Table("NAME", "VERSION", "RESULT");
         List<ScenarioOutcomes> outcomes = new ArrayList<>();
         topologies.forEach((name, topology) -> {
@@ -123,7 +129,7 @@ public final class BugCommand extends CliCommand {
                             Optional.empty(),
                             Map.of(name, topology),
                             Map.of(name, name))
-                    .execute();
+                    .execute(report::add);
             outcomes.add(own);
             long shown = own.count(ExitCode.FAILED);
             long unknown = repeat - shown - own.count(ExitCode.OK);
@@ -135,8 +141,7 @@ public final class BugCommand extends CliCommand {
         terminal.print(table.toString());
         ScenarioOutcomes together = new ScenarioOutcomes(
                 outcomes.stream().flatMap(own -> own.tests().stream()).toList());
-        Pages.ofRuns(context.host(), "nonet bug", together.folders())
-                .ifPresent(page -> terminal.print("report: " + page));
+        report.write().ifPresent(page -> terminal.print("report: " + page));
         return together.exitCode();
     }
 }

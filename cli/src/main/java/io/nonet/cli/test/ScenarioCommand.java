@@ -20,6 +20,7 @@ import io.nonet.junit.Scenario;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.pipeline.internal.cluster.JobCluster;
 import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.scenarios.drills.Mistakes;
 import io.nonet.scenarios.fit.FittedCluster;
@@ -378,6 +379,9 @@ public final class ScenarioCommand extends CliCommand {
                     .flatMap(ScenarioPlan::warnings)
                     .distinct()
                     .toList());
+            if (!dryRun) {
+                CommandReport.removeEarlier(context.host());
+            }
             if (!cloud.isChosen() || job != null) {
                 plans.values().stream().flatMap(ScenarioPlan::images).forEach(context.host()::buildNonDefaultImages);
             }

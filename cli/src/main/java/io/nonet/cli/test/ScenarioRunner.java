@@ -16,7 +16,7 @@ import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
 import io.nonet.observe.ObservationListener;
-import io.nonet.pipeline.internal.findings.Pages;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.BugShown;
 import io.nonet.topology.Topology;
@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -71,17 +72,22 @@ record ScenarioRunner(
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
     int run() {
         Terminal terminal = context.terminal();
-        ScenarioOutcomes outcomes = execute();
-        outcomes.lines().forEach(terminal::print);
         String names = scenarios.stream().map(ScenarioDescription::name).collect(joining(" "));
-        Pages.ofRuns(context.host(), "nonet scenario run " + names, outcomes.folders())
-                .ifPresent(page -> terminal.print("report: " + page));
-        return outcomes.exitCode();
+        try (CommandReport report = new CommandReport(context.host(), "nonet scenario run " + names)) {
+            ScenarioOutcomes outcomes = execute(report::add);
+            outcomes.lines().forEach(terminal::print);
+            report.write().ifPresent(page -> terminal.print("report: " + page));
+            return outcomes.exitCode();
+        }
     }
 
-    /** Runs the scenarios. Returns their results once all launched clusters are removed. */
-    ScenarioOutcomes execute() {
-        ScenarioProgress progress = new ScenarioProgress(context.terminal(), context.clock());
+    /**
+     * Runs the scenarios. Returns their results once all launched clusters are removed.
+     *
+     * @param begun gets the folder of each run
+     */
+    ScenarioOutcomes execute(Consumer<Path> begun) {
+        ScenarioProgress progress = new ScenarioProgress(context.terminal(), context.clock(), begun);
         return TestInterrupt.guard(context, cluster, progress.lines::silence, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
@@ -167,6 +173,7 @@ record ScenarioRunner(
     static final class ScenarioProgress implements TestExecutionListener, RunObserver {
         private final RunProgress lines;
         private final Clock clock;
+        private final Consumer<Path> begun;
         private final List<TestOutcome> outcomes = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
 
@@ -177,7 +184,8 @@ record ScenarioRunner(
         private long seed;
         private Optional<Path> folder = Optional.empty();
 
-        ScenarioProgress(Terminal terminal, Clock clock) {
+        ScenarioProgress(Terminal terminal, Clock clock, Consumer<Path> begun) {
+            this.begun = begun;
             this.lines = new RunProgress(terminal);
             this.clock = clock;
             this.started = clock.instant();
@@ -193,6 +201,7 @@ record ScenarioRunner(
             started = clock.instant();
             folder = Optional.of(run);
             this.seed = seed;
+            begun.accept(run);
             String sentence =
                     AnnotationSupport.findAnnotatedMethods(test, DisplayName.class, HierarchyTraversalMode.TOP_DOWN)
                             .stream()
@@ -280,11 +289,6 @@ record ScenarioRunner(
                     .min(Comparator.comparingInt(WORST_FIRST::indexOf))
                     // No test has run.
                     .orElse(ExitCode.INCONCLUSIVE);
-        }
-
-        /** The run folders of all tests that have one. */
-        List<Path> folders() {
-            return tests.stream().flatMap(test -> test.folder().stream()).toList();
         }
 
         /** A line for each scenario, followed by a line for each of its tests with the run folder. */

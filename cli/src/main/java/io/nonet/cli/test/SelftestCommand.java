@@ -75,6 +75,10 @@ public final class SelftestCommand extends CliCommand {
                 .filter(release -> release.standing() == Release.Standing.DOUBTFUL)
                 .flatMap(release -> release.warning().stream())
                 .toList());
+        // An earlier result would pass for that of a selftest that is stopped.
+        if (Files.isRegularFile(file)) {
+            write(file, "");
+        }
         RunProgress.logNoFailures();
         RunProgress progress = new RunProgress(terminal);
         return TestInterrupt.guard(context, Optional.empty(), progress::silence, () -> run(topology, file, progress));

@@ -69,7 +69,7 @@ final class ReportFiles extends CommandOptions {
                 .toList();
     }
 
-    /** Finds out before the trial what would lose its result, or another file. */
+    /** Finds out before the trial what would lose its result, or another file. Then empties the earlier reports. */
     void requireUsable(CliContext context, boolean fixes) {
         Set<Path> seen = new HashSet<>();
         for (Wanted one : wanted(context)) {
@@ -92,6 +92,24 @@ final class ReportFiles extends CommandOptions {
                 throw wrong(one.option() + ": expected a file that can be written, found " + file);
             }
         }
+        wanted(context).stream()
+                .filter(one -> !isStepSummary(context, one.file()))
+                .forEach(this::emptyEarlier);
+    }
+
+    /** It would pass for the result of this command, if that is stopped. */
+    private void emptyEarlier(Wanted report) {
+        try {
+            if (isPlainFile(report.file()) && Files.size(report.file()) > 0) {
+                Files.write(report.file(), new byte[0]);
+            }
+        } catch (IOException e) {
+            throw wrong(report.option() + ": expected a file that can be written, found " + report.file());
+        }
+    }
+
+    private static boolean isPlainFile(Path file) {
+        return Files.isRegularFile(file) && !file.toString().matches("/dev/(std(out|err)|fd/\\d+)");
     }
 
     /** Other commands of a step may have written to it, so the report is appended. */
@@ -101,7 +119,7 @@ final class ReportFiles extends CommandOptions {
 
     /** An empty file may be, as from {@code mktemp}, unless Git tracks it. */
     private static boolean mayReplace(Path file) {
-        if (!Files.isRegularFile(file) || file.toString().matches("/dev/(std(out|err)|fd/\\d+)")) {
+        if (!isPlainFile(file)) {
             return true;
         }
         try (InputStream text = Files.newInputStream(file)) {

@@ -11,14 +11,12 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
-import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,22 +62,12 @@ class ScenarioRunnerTest {
     }
 
     @Test
-    void namesTheIndexIfTheOnlyRunHasNoPage() throws IOException {
-        Path run = Files.createDirectories(folder.resolve("runs/20261224T190708.893Z-some-test"));
-        Files.writeString(run.resolve("run.json"), "not a run");
-        ScenarioOutcomes outcomes = new ScenarioOutcomes(
-                List.of(new TestOutcome("some-name", "test", Duration.ZERO, ExitCode.FAILED, Optional.of(run))));
-        assertThat(Pages.ofRuns(runner().context().host(), "a title", outcomes.folders()))
-                .contains(folder.resolve("runs/index.html"));
-        assertThat(folder.resolve("runs/index.html")).content().contains("some-test");
-    }
-
-    @Test
     void aRepeatKeepsTheSeedAndTheFirstAttempt() {
-        ScenarioOutcomes outcomes = runner(StallsOnce.class).execute();
+        List<Path> reported = new ArrayList<>();
+        ScenarioOutcomes outcomes = runner(StallsOnce.class).execute(reported::add);
 
         assertThat(outcomes.tests()).map(TestOutcome::code).startsWith(ExitCode.INCONCLUSIVE, ExitCode.OK);
-        assertThat(outcomes.folders()).contains(Path.of("attempt-1"), Path.of("attempt-2"));
+        assertThat(reported).contains(Path.of("attempt-1"), Path.of("attempt-2"));
         assertThat(outcomes.exitCode()).isEqualTo(ExitCode.OK);
     }
 

@@ -8,6 +8,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -62,6 +64,7 @@ public final class Pipeline implements AutoCloseable {
     private final Host host;
     private final Frontend frontend;
     private final OldFiles git = new OldFiles();
+    private Optional<CommandReport> report = Optional.empty();
 
     public Pipeline(JobList list, Frontend frontend) {
         this.list = list;
@@ -78,6 +81,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Tries each job on its own. What is wrong with one becomes its finding, and the others go on. */
     public JobResults tryAll() {
+        CommandReport runs = beginReport();
         JobResults results = new JobResults(list, false);
         List<ReadJob> jobs = readAll(results);
         Map<String, FittedJob> fitted = new ConcurrentHashMap<>();
@@ -101,7 +105,7 @@ public final class Pipeline implements AutoCloseable {
                 refuse(job, parser, Story.reason(e), results);
             }
         });
-        new JobQueue(host, frontend, results)
+        new JobQueue(host, frontend, runs, results)
                 .run(jobs.stream()
                         .flatMap(job -> Stream.ofNullable(fitted.get(job.entry().name())))
                         .toList());
@@ -142,7 +146,10 @@ public final class Pipeline implements AutoCloseable {
         JobResults results = new JobResults(list, false);
         Instant began = host.clock().instant();
         TrialOutcome outcome = new TrialRunner(
-                        host, frontend, fitted.launchedAs(frontend.open(cluster).topology()))
+                        host,
+                        frontend,
+                        beginReport(),
+                        fitted.launchedAs(frontend.open(cluster).topology()))
                 .run(tell);
         results.tried(
                 fitted.job(), outcome, Duration.between(began, host.clock().instant()));
@@ -162,6 +169,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private TrialOutcome fitAndRun(ReadJob job, boolean isForFix, Consumer<TrialOutcome> tell) {
+        CommandReport runs = beginReport();
         job.cluster().requireNodes(job.request().selection());
         FittedJob fitted;
         try {
@@ -178,7 +186,7 @@ public final class Pipeline implements AutoCloseable {
         job.cluster()
                 .fitting()
                 .announce(fitted.cluster(), job.request().files().get(0).name());
-        TrialRunner runner = new TrialRunner(host, frontend, fitted);
+        TrialRunner runner = new TrialRunner(host, frontend, runs, fitted);
         return (isForFix ? runner : runner.withoutNeedlessRepeats()).run(tell);
     }
 
@@ -289,8 +297,22 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
+    /** A dry run has none, and leaves that of the last trial. Safe to repeat. */
+    private CommandReport beginReport() {
+        if (report.isEmpty()) {
+            String job = list.jobs().size() == 1 ? " " + list.jobs().get(0).name() : "";
+            report = Optional.of(new CommandReport(host, "nonet try" + job));
+        }
+        return report.get();
+    }
+
     @Override
     public void close() {
+        report.ifPresent(runs -> {
+            try (runs) {
+                runs.write();
+            }
+        });
         git.close();
     }
 }

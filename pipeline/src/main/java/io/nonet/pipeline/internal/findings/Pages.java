@@ -4,37 +4,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.OwnerOnly;
+import io.nonet.observe.RunFolder;
 import io.nonet.pipeline.internal.host.Host;
 import io.nonet.reports.RunIndex;
 import io.nonet.reports.html.Page;
 import io.nonet.reports.model.RepositoryReport;
-import io.nonet.reports.model.UnusableFolderException;
+import io.nonet.reports.model.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Writes the pages in {@code runs/}. */
 public final class Pages {
     private Pages() {}
 
-    /**
-     * Writes the reports of all runs. Returns the path of the only report, or of the index page if there are several. If they cannot be
-     * written, prints a message and returns nothing: the results are valid without them. One call at a time, since all write the same index.
-     */
-    public static synchronized Optional<Path> ofRuns(Host host, String title, List<Path> folders) {
+    /** Writes the page of a run. If that fails, prints a message and returns nothing: the results are valid without it. */
+    public static Optional<Path> ofRun(Host host, RunFolder run) {
         try {
-            List<Path> files =
-                    folders.stream().map(run -> run.resolve("run.json")).toList();
-            Optional<Path> index = RunIndex.writeReports(host.folder().resolve("runs"), title, files);
-            if (folders.size() == 1) {
-                Path page = folders.get(0).resolve("report.html");
-                // If this page could not be made, the index says why.
-                return Files.exists(page) ? Optional.of(page) : index;
-            }
-            return index;
-        } catch (UnusableFolderException e) {
+            return Optional.of(RunIndex.writePage(run.runFile(), RunReader.read(run.runFile())));
+        } catch (RuntimeException e) {
             host.say("nonet: cannot write the report: " + e.getMessage());
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.docker.internal.EngineCapacity;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.VisibleText;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.findings.JobResults;
 import io.nonet.pipeline.internal.host.Frontend;
 import io.nonet.pipeline.internal.host.Host;
@@ -43,6 +44,7 @@ public final class JobQueue {
 
     private final Host host;
     private final Frontend frontend;
+    private final CommandReport report;
     private final JobResults results;
     private final List<Turn> waiting = new ArrayList<>();
     private final List<Turn> running = new ArrayList<>();
@@ -50,9 +52,10 @@ public final class JobQueue {
     /** A job with the topology that is launched for it. */
     private record Turn(FittedJob fitted, Topology topology) {}
 
-    public JobQueue(Host host, Frontend frontend, JobResults results) {
+    public JobQueue(Host host, Frontend frontend, CommandReport report, JobResults results) {
         this.host = host;
         this.frontend = frontend;
+        this.report = report;
         this.results = results;
     }
 
@@ -177,9 +180,10 @@ public final class JobQueue {
     }
 
     /** What goes wrong with one job does not end the others. */
-    private static TrialOutcome run(Turn turn, KeptClusters kept, Host told, Frontend shown) {
+    private TrialOutcome run(Turn turn, KeptClusters kept, Host told, Frontend shown) {
         try {
-            return new TrialRunner(told, shown, turn.fitted(), turn.topology(), Optional.of(kept)).run(any -> {});
+            return new TrialRunner(told, shown, report, turn.fitted(), turn.topology(), Optional.of(kept))
+                    .run(any -> {});
         } catch (RuntimeException e) {
             return TrialRunner.failed(turn.fitted().request(), e);
         }

@@ -13,6 +13,7 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.pipeline.internal.cluster.ClusterChoice;
 import io.nonet.pipeline.internal.cluster.Parser;
+import io.nonet.pipeline.internal.findings.CommandReport;
 import io.nonet.pipeline.internal.findings.Pages;
 import io.nonet.pipeline.internal.host.ErrorKind;
 import io.nonet.pipeline.internal.host.Frontend;
@@ -30,8 +31,6 @@ import io.nonet.trial.internal.run.TrialOutcome;
 import io.nonet.trial.internal.run.TrialOutcome.End;
 import io.nonet.trial.internal.run.TrialRequest;
 import io.nonet.trial.internal.run.TrialRun;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -50,6 +49,7 @@ public final class TrialRunner {
 
     private final Host host;
     private final Frontend frontend;
+    private final CommandReport report;
     private final FittedJob fitted;
     private final TrialRequest request;
     private final Optional<String> running;
@@ -64,18 +64,25 @@ public final class TrialRunner {
     private boolean needsEachResult = true;
 
     /** Prepares a trial that removes the clusters which it launches. */
-    public TrialRunner(Host host, Frontend frontend, FittedJob fitted) {
-        this(host, frontend, fitted, fitted.cluster().topology(), Optional.empty());
+    public TrialRunner(Host host, Frontend frontend, CommandReport report, FittedJob fitted) {
+        this(host, frontend, report, fitted, fitted.cluster().topology(), Optional.empty());
     }
 
     /**
      * @param topology the job's own, or one on which it runs in the same way
      * @param kept the clusters that it shares with other trials
      */
-    TrialRunner(Host host, Frontend frontend, FittedJob fitted, Topology topology, Optional<KeptClusters> kept) {
+    TrialRunner(
+            Host host,
+            Frontend frontend,
+            CommandReport report,
+            FittedJob fitted,
+            Topology topology,
+            Optional<KeptClusters> kept) {
         ClusterChoice choice = fitted.job().cluster();
         this.host = host;
         this.frontend = frontend;
+        this.report = report;
         this.fitted = fitted;
         this.request = fitted.request();
         this.running = choice.running();
@@ -112,12 +119,7 @@ public final class TrialRunner {
                         host.say(request.withoutSecrets("  with " + one.label() + ", since " + reason)));
         TrialOutcome outcome =
                 frontend.guard(fitted.job().cluster().usersOwn(), () -> tellSoFar(tell), () -> runAndClose(tell));
-        List<Path> folders =
-                clusters.stream().map(cluster -> cluster.folder().path()).toList();
-        Path own = folders.get(0).resolve("report.html");
-        return outcome.withPage(
-                Pages.ofRuns(host, "nonet try " + fitted.job().entry().name(), folders)
-                        .map(index -> Files.exists(own) ? own : index));
+        return outcome.withPage(Pages.ofRun(host, clusters.get(0).folder()));
     }
 
     private void tellSoFar(Consumer<TrialOutcome> tell) {
@@ -200,6 +202,7 @@ public final class TrialRunner {
                 : ClusterRun.begin(host.folder(), shape, running, name, title, request.seed(), command);
         RecordedCluster cluster = new RecordedCluster(run, running.isEmpty(), share, turn, progress);
         clusters.add(cluster);
+        report.add(run.folder().path());
         clusters.get(0).folder().makeLatest();
         return cluster;
     }

@@ -1,0 +1,143 @@
+package io.nonet.pipeline.internal.findings;
+
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.FileErrors;
+import io.nonet.observe.Observation;
+import io.nonet.observe.RunFile;
+import io.nonet.observe.RunFileException;
+import io.nonet.observe.RunFileReader;
+import io.nonet.observe.RunFolder;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import io.nonet.pipeline.internal.host.Host;
+import io.nonet.pipeline.internal.host.InterruptHandler;
+import io.nonet.reports.RunIndex;
+import io.nonet.reports.model.UnusableFolderException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * The index and the summaries in {@code runs/}, which tell of all runs of the last command. They are never an earlier command's, and never
+ * green after an interrupt. If they cannot be written, it prints a message: the results are valid without them. Thread-safe.
+ */
+public final class CommandReport implements AutoCloseable {
+    private static final List<String> FILES =
+            List.of(RunIndex.PAGE, "jobs.html", "junit.xml", "open-test-report.xml", "summary.json", "summary.md");
+
+    /** For the runs to record the interrupt. One that takes longer is reported as incomplete. */
+    private static final Duration TO_END = Duration.ofSeconds(10);
+
+    private final Host host;
+    private final String title;
+    private final List<Path> runFiles = new CopyOnWriteArrayList<>();
+    private final InterruptHandler handler;
+
+    /** Removes the earlier command's files, and handles an interrupt until it is closed. */
+    public CommandReport(Host host, String title) {
+        this.host = host;
+        this.title = title;
+        removeEarlier(host);
+        this.handler = new InterruptHandler(signal -> interrupted());
+    }
+
+    /** For a command that has long work to do before its first run, during which it may be stopped. */
+    public static void removeEarlier(Host host) {
+        for (String name : FILES) {
+            Path file = runs(host).resolve(name);
+            try {
+                if (Files.isRegularFile(file)) {
+                    Files.deleteIfExists(file);
+                }
+            } catch (IOException e) {
+                host.say("nonet: cannot remove the report of an earlier run: " + FileErrors.fileAndReason(e));
+            }
+        }
+    }
+
+    private static Path runs(Host host) {
+        return host.folder().resolve("runs");
+    }
+
+    /** Adds the folder of a run that has begun. */
+    public void add(Path run) {
+        runFiles.add(run.resolve("run.json"));
+    }
+
+    /** Writes all files. Returns the page of the only run, or else the index; empty if there is no run. */
+    public Optional<Path> write() {
+        return handler.step(this::writeAll);
+    }
+
+    private Optional<Path> writeAll() {
+        try {
+            Optional<Path> index = RunIndex.writeReports(runs(host), title, List.copyOf(runFiles));
+            if (runFiles.size() != 1) {
+                return index;
+            }
+            Path page = runFiles.get(0).resolveSibling("report.html");
+            // If this page could not be made, the index says why.
+            return Files.exists(page) ? Optional.of(page) : index;
+        } catch (UnusableFolderException e) {
+            host.say("nonet: cannot write the report: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    void interrupted() {
+        handler.awaitStep();
+        List<Path> notPassed = new ArrayList<>(runFiles);
+        try {
+            Waiting.await("the end of the runs")
+                    .pollInSameThread()
+                    .atMost(TO_END)
+                    .until(() -> {
+                        notPassed.removeIf(file -> verdict(file).equals(Optional.of(Verdict.PASSED)));
+                        return notPassed.stream().allMatch(file -> verdict(file).isPresent());
+                    });
+        } catch (ConditionTimeoutException | RunFileException expected) {
+            // The reports say so.
+        }
+        if (notPassed.isEmpty()) {
+            recordInterrupt();
+        }
+        writeAll().ifPresent(page -> host.say("report: " + page));
+    }
+
+    private static Optional<Verdict> verdict(Path runFile) {
+        return RunFileReader.read(runFile).observations().finished().map(Observation.RunFinished::verdict);
+    }
+
+    /** Between two runs, there is none that could tell of it. */
+    private void recordInterrupt() {
+        RunFolder folder = RunFolder.create(runs(host), "interrupted", host.clock());
+        try (RunFile file = RunFile.create(folder.runFile())) {
+            Timeline timeline = Timeline.start(host.clock());
+            timeline.addListener(file);
+            timeline.record(new Observation.RunStarted(
+                    folder.runId(),
+                    "interrupted",
+                    host.clock().instant(),
+                    Optional.empty(),
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    title,
+                    Optional.of("the rest of " + title)));
+            timeline.record(new Observation.RunFinished(Verdict.INCONCLUSIVE, "interrupted"));
+        }
+        add(folder.path());
+    }
+
+    @Override
+    public void close() {
+        handler.close();
+    }
+}
