@@ -42,7 +42,25 @@ record Budget(BigDecimal limit, Path file, Clock clock) {
     static Budget ofThisBuild(BigDecimal limit, Path folder, Clock clock) {
         ProcessHandle build = buildOf(ProcessHandle.current()).orElse(ProcessHandle.current());
         long started = build.info().startInstant().map(Instant::getEpochSecond).orElse(0L);
-        return new Budget(limit, folder.resolve(build.pid() + "-" + started), clock);
+        return new Budget(limit, fileOf(folder, build.pid(), started), clock);
+    }
+
+    /**
+     * On Linux a start time moves when the clock is set, so the name has the time since the boot. A build's daemon may still have a file from
+     * an earlier release.
+     */
+    static Path fileOf(Path folder, long process, long startedSecond) {
+        Path byTime = folder.resolve(process + "-" + startedSecond);
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(process), "stat"));
+            // Field 22 of proc_pid_stat(5). The second is the name, which may have any character.
+            String ticks = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[19];
+            String boot = Files.readAllLines(Path.of("/proc/sys/kernel/random/boot_id"))
+                    .get(0);
+            return Files.exists(byTime) ? byTime : folder.resolve(process + "-" + ticks + "-" + boot);
+        } catch (IOException notLinux) {
+            return byTime;
+        }
     }
 
     private static Optional<ProcessHandle> buildOf(ProcessHandle process) {

@@ -10,9 +10,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BudgetTest {
+    private static final long PROCESS = ProcessHandle.current().pid();
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2027-01-01T12:00:00Z"), ZoneOffset.UTC);
 
     /** In the format of the sixth release: two hours of a removed cluster, and one of a running one. */
@@ -27,8 +30,15 @@ class BudgetTest {
 
     @Test
     void readsTheFileOfAnEarlierRelease() throws IOException {
-        Path file = Files.writeString(folder.resolve("42-1798790400"), RELEASED);
+        Files.writeString(folder.resolve(PROCESS + "-1798790400"), RELEASED);
+        Path file = Budget.fileOf(folder, PROCESS, 1798790400);
 
         assertThat(new Budget(BigDecimal.TEN, file, CLOCK).spent()).isEqualByComparingTo("2.30");
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux moves the start time of a process")
+    void aBuildKeepsItsBudgetWhenTheClockIsSet() {
+        assertThat(Budget.fileOf(folder, PROCESS, 1798790400)).isEqualTo(Budget.fileOf(folder, PROCESS, 1798790407));
     }
 }

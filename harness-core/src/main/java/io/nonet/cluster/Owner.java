@@ -39,7 +39,19 @@ public record Owner(String host, long process, long startedMillis) {
     /** Whether the process is still running; a process on another host counts as running, because this cannot be checked. */
     public boolean isAlive() {
         return !host.equals(localHost())
-                || (ProcessHandle.of(process).map(Owner::of).equals(Optional.of(this)) && !isZombie());
+                || (ProcessHandle.of(process)
+                                .map(Owner::of)
+                                .filter(this::hasSameStart)
+                                .isPresent()
+                        && !isZombie());
+    }
+
+    /**
+     * Linux counts a start from the boot, whose time moves by whole seconds when the clock is set. So only the fraction of a second is
+     * reliable. One in a hundred later processes with this id has it, too, which only delays a clean-up.
+     */
+    private boolean hasSameStart(Owner other) {
+        return (startedMillis - other.startedMillis) % 1000 == 0;
     }
 
     /** Whether the process is a zombie: it was killed, but its parent has not read its exit code yet. */

@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OwnerTest {
@@ -13,7 +14,7 @@ class OwnerTest {
     @Test
     void aLaterProcessWithTheSameIdIsNotTheOwner() {
         Owner current = Owner.current();
-        assertThat(new Owner(current.host(), current.process(), current.startedMillis() - 1000).isAlive())
+        assertThat(new Owner(current.host(), current.process(), current.startedMillis() - 1010).isAlive())
                 .isFalse();
     }
 
@@ -32,5 +33,14 @@ class OwnerTest {
         assertThat(Owner.parse("")).isEmpty();
         assertThat(Owner.parse("host/x/1")).isEmpty();
         assertThat(Owner.parse("host/1")).isEmpty();
+    }
+
+    @Test
+    void staysAliveWhenTheClockIsSet() {
+        Owner current = Owner.current();
+
+        assertThat(List.of(-3600, -1, 1, 86_400)).allMatch(seconds -> new Owner(
+                        current.host(), current.process(), current.startedMillis() + seconds * 1000L)
+                .isAlive());
     }
 }
