@@ -121,10 +121,13 @@ public class Chaos {
     }
 
     /** Kills an agent, and keeps it down. Healing starts it again with its data. */
+    public Injection kill(NodeSpec node, Agent agent) {
+        return injectAndVerify(node, new ProcessFault(node, Service.of(agent), ProcessFault.Action.KILL));
+    }
+
+    /** The same for the agent that your application calls. */
     public Injection kill(Endpoint agent) {
-        return injectAndVerify(
-                agent.node(),
-                new ProcessFault(agent.node().name(), Service.of(agent.agent()), ProcessFault.Action.KILL));
+        return kill(agent.node(), agent.agent());
     }
 
     /**

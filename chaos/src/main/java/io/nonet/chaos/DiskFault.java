@@ -56,6 +56,10 @@ public record DiskFault(String node, Service service, Failure failure) implement
         requireNonNull(failure, "failure");
     }
 
+    public DiskFault(NodeSpec node, Service service, Failure failure) {
+        this(node.name(), service, failure);
+    }
+
     /** How writes fail. */
     public enum Failure {
         /** The disk is full: writes fail with ENOSPC. */

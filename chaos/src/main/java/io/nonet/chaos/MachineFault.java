@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.nonet.chaos.link.TaskTraffic;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -21,6 +22,10 @@ public record MachineFault(String node) implements NodeFault {
 
     public MachineFault {
         requireNonNull(node, "node");
+    }
+
+    public MachineFault(NodeSpec node) {
+        this(node.name());
     }
 
     static Fault draw(SeededRandom random, Topology topology) {

@@ -25,6 +25,10 @@ public record ProcessFault(String node, Service service, Action action) implemen
         requireNonNull(action, "action");
     }
 
+    public ProcessFault(NodeSpec node, Service service, Action action) {
+        this(node.name(), service, action);
+    }
+
     /** What is done to the process; healing starts or resumes it. */
     public enum Action {
         /** SIGKILL; the service stays down until healed. */

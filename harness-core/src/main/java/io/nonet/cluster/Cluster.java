@@ -260,6 +260,10 @@ public final class Cluster implements AutoCloseable {
         return new Endpoint(this, topology.node(node), Agent.CONSUL);
     }
 
+    public Endpoint consulEndpoint(NodeSpec node) {
+        return consulEndpoint(node.name());
+    }
+
     /**
      * The same for a Nomad agent.
      *
@@ -267,6 +271,10 @@ public final class Cluster implements AutoCloseable {
      */
     public Endpoint nomadEndpoint(String node) {
         return new Endpoint(this, requireNomadOn(node), Agent.NOMAD);
+    }
+
+    public Endpoint nomadEndpoint(NodeSpec node) {
+        return nomadEndpoint(node.name());
     }
 
     /** The secret of the operator's token for Consul or Nomad, which may do everything; empty without ACLs, or without that agent. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The directions in which a network fault affects traffic between nodes, or between the {@link Link#HOST host} and nodes. The kinds of
@@ -71,6 +72,11 @@ public record Partition(String description, Set<Way> ways) {
         return new Partition(join(sides, " | "), ways.collect(Collectors.toSet()));
     }
 
+    /** The same for two sides. */
+    public static Partition split(List<NodeSpec> some, List<NodeSpec> others) {
+        return split(List.of(names(some), names(others)));
+    }
+
     /**
      * Affects only what the first nodes send to the second ones.
      *
@@ -79,6 +85,10 @@ public record Partition(String description, Set<Way> ways) {
     public static Partition oneWay(Collection<String> from, Collection<String> to) {
         check(List.of(from, to));
         return new Partition(join(List.of(from, to), " > "), ways(from, to).collect(Collectors.toSet()));
+    }
+
+    public static Partition oneWay(Iterable<NodeSpec> from, Iterable<NodeSpec> to) {
+        return oneWay(names(from), names(to));
     }
 
     /**
@@ -97,10 +107,18 @@ public record Partition(String description, Set<Way> ways) {
         return split(List.of(List.of(topology.node(node).name()), others(all, node)));
     }
 
+    public static Partition isolate(Topology topology, NodeSpec node) {
+        return isolate(topology, node.name());
+    }
+
     /** Separates the first half of these nodes from the second half, which is larger if their number is odd. */
     public static Partition halves(List<String> nodes) {
         int middle = nodes.size() / 2;
         return split(List.of(nodes.subList(0, middle), nodes.subList(middle, nodes.size())));
+    }
+
+    public static Partition halves(Iterable<NodeSpec> nodes) {
+        return halves(names(nodes));
     }
 
     /**
@@ -117,6 +135,10 @@ public record Partition(String description, Set<Way> ways) {
         return split(List.of(nodes.subList(0, minority), nodes.subList(minority, nodes.size())));
     }
 
+    public static Partition majority(Iterable<NodeSpec> nodes) {
+        return majority(names(nodes));
+    }
+
     /**
      * Separates two halves that can both still reach one node, the bridge.
      *
@@ -129,6 +151,10 @@ public record Partition(String description, Set<Way> ways) {
         }
         Partition halves = halves(others(nodes, bridge));
         return new Partition(halves.description() + ", bridge " + bridge, halves.ways());
+    }
+
+    public static Partition bridge(List<NodeSpec> nodes, NodeSpec bridge) {
+        return bridge(names(nodes), bridge.name());
     }
 
     /**
@@ -151,6 +177,10 @@ public record Partition(String description, Set<Way> ways) {
             }
         }
         return new Partition("ring of " + String.join(",", nodes), ways);
+    }
+
+    public static Partition ring(Iterable<NodeSpec> nodes) {
+        return ring(names(nodes));
     }
 
     /** Whether it affects what a link's connecting node sends. */
@@ -197,5 +227,11 @@ public record Partition(String description, Set<Way> ways) {
 
     private static String join(List<? extends Collection<String>> sides, String separator) {
         return sides.stream().map(side -> String.join(",", side)).collect(Collectors.joining(separator));
+    }
+
+    private static List<String> names(Iterable<NodeSpec> nodes) {
+        return StreamSupport.stream(nodes.spliterator(), false)
+                .map(NodeSpec::name)
+                .toList();
     }
 }
