@@ -49,6 +49,30 @@ class BackupIT {
         }
     }
 
+    @Test
+    void aSecretAloneIsSavedAndComesBackAlsoInANewCluster(@TempDir Path folder) {
+        nonet = new TestingCommands(folder, URI.create("http://127.0.0.1:1"), "unused");
+        try {
+            succeed("up --layout single --vault" + NAME);
+            onNode("vault secrets enable -path=mine kv && vault kv put mine/db password=precious");
+
+            String output = succeed("try " + JOB + " --against none" + NAME);
+
+            assertThat(onNode("vault secrets list")).doesNotContain("mine");
+            Matcher restore = Pattern.compile("nonet (snapshot restore .*)").matcher(output);
+            assertThat(restore.find()).as(output).isTrue();
+            succeed(restore.group(1));
+            assertThat(onNode("vault kv get mine/db")).contains("precious");
+
+            succeed("down" + NAME);
+            succeed("up --layout single --vault" + NAME);
+            succeed(restore.group(1));
+            assertThat(onNode("vault kv get mine/db")).contains("precious");
+        } finally {
+            nonet.run(LIMIT, "down" + NAME);
+        }
+    }
+
     private String onNode(String script) {
         return succeed("exec" + NAME + " node-0 -- sh -c '" + script + "'");
     }

@@ -121,7 +121,7 @@ public final class Snapshots {
     }
 
     /**
-     * Restores the snapshots of a folder, with its keystore.
+     * Restores the snapshots of a folder, with its keystore, and with Vault's data if that {@linkplain Vault#save was saved} there.
      *
      * @throws TopologyException if it has none, or as the other method does
      */
@@ -133,7 +133,11 @@ public final class Snapshots {
         if (files.isEmpty()) {
             throw SnapshotFile.wrong(folder, "it has neither consul.snap nor nomad.snap. Name the files themselves.");
         }
-        restore(files, Optional.of(folder.resolve(KEYSTORE)).filter(Files::isDirectory), jobs);
+        restore(
+                files,
+                Optional.of(folder.resolve(KEYSTORE)).filter(Files::isDirectory),
+                jobs,
+                new VaultStorage(cluster, folder)::restore);
     }
 
     /**
@@ -147,6 +151,11 @@ public final class Snapshots {
      *     nothing was changed
      */
     public void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs) {
+        restore(files, keystore, jobs, () -> {});
+    }
+
+    /** @param first runs once all files are checked, and before any job starts */
+    private void restore(List<Path> files, Optional<Path> keystore, ForeignJobs jobs, Runnable first) {
         NomadRestore nomad = new NomadRestore(cluster, keystore);
         Map<Agent, SnapshotFile> snapshots = new EnumMap<>(Agent.class);
         Set<String> ids = nomad.ids();
@@ -179,6 +188,7 @@ public final class Snapshots {
                 holders.put(agent, leader);
                 uploadAndCheck(snapshot, leader);
             });
+            first.run();
         };
         try {
             cluster.operations()

@@ -17,6 +17,8 @@ import io.nonet.topology.internal.NodeFiles;
 import io.nonet.topology.internal.TokenNames;
 import io.nonet.topology.internal.VaultAccess;
 import io.nonet.topology.internal.VaultServer;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -108,6 +110,12 @@ public final class Vault {
         String request = Json.object().put("key", keys.at("/keys/0").asText()).toString();
         machine().write(List.of(new MachineFile(VaultServer.UNSEAL_REQUEST, request, NodeFiles.SECRET)));
         unseal();
+        awaitActive();
+        takeOverFrom(keys.path("root_token").asText());
+        new VaultReset(client()).noteStart();
+    }
+
+    private void awaitActive() {
         try {
             Waiting.await("an active Vault").atMost(TO_OPEN).until(() -> is(State.ACTIVE));
         } catch (ConditionTimeoutException e) {
@@ -116,12 +124,15 @@ public final class Vault {
                     "Vault was unsealed, but is " + status() + ". " + Boot.endOfLog(machine(), Service.VAULT),
                     e);
         }
-        VaultClient first = anonymous.withToken(keys.path("root_token").asText());
+    }
+
+    /** Replaces another root token by the operator's. */
+    void takeOverFrom(String rootToken) {
+        VaultClient first = anonymous.withToken(rootToken);
         first.write(
                 "auth/token/create",
                 Map.of("id", token(), "policies", List.of("root"), "no_parent", true, "display_name", "operator"));
         first.write("auth/token/revoke-self", Map.of());
-        new VaultReset(client()).noteStart();
     }
 
     /** Lets Nomad get tokens for its tasks. With workload identities it needs Nomad's leader. Safe to repeat. */
@@ -212,11 +223,31 @@ public final class Vault {
 
     /** Starts and unseals it, and removes all engines, policies and auth methods but those that it had at its start and Nonet's. */
     public void reset() {
+        open();
+        new VaultReset(client()).run(SERVER_POLICY);
+        admitNomad();
+    }
+
+    /** Starts and unseals it, unless it is active. */
+    void open() {
         if (!is(State.ACTIVE)) {
             machine().services().revive(List.of(Service.VAULT));
             unseal();
+            awaitActive();
         }
-        new VaultReset(client()).run(SERVER_POLICY);
-        admitNomad();
+    }
+
+    /** Whether {@link #reset} would remove something. Starts and unseals it. */
+    public boolean hasData() {
+        open();
+        return !new VaultReset(client()).added(SERVER_POLICY).isEmpty();
+    }
+
+    /**
+     * Adds its storage, its unseal key and the operator's token to a folder of snapshots, for {@link Snapshots#restore(Path,
+     * Snapshots.ForeignJobs)}. Only you can read the files.
+     */
+    public void save(Path folder) throws IOException {
+        new VaultStorage(cluster, folder).save();
     }
 }

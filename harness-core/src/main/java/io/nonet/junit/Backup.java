@@ -2,7 +2,9 @@ package io.nonet.junit;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
+import io.nonet.client.nomad.NodePools;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -10,6 +12,8 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Snapshots;
 import io.nonet.cluster.internal.IgnoredFolder;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.topology.VersionFacts;
+import io.nonet.topology.internal.VaultServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -50,6 +54,9 @@ final class Backup {
             IgnoredFolder.create(backups);
             new Story(cluster.timeline()).step("save the cluster's data in " + folder, () -> Snapshots.on(cluster)
                     .save(folder));
+            if (cluster.topology().vault()) {
+                cluster.vault().save(folder);
+            }
         } catch (IOException
                 | ConditionTimeoutException
                 | ClientException
@@ -62,9 +69,9 @@ final class Backup {
                     e);
         }
         LOG.warn("""
-                The reset deletes the jobs and keys of cluster {}. They were saved, and this brings them back:
+                The reset deletes the data of cluster {}. They were saved, and this brings them back:
                   nonet snapshot restore '{}' --name {}
-                It does not bring back the tasks' own files and memory, services and checks that you registered at an agent, or Vault's data.\
+                It does not bring back the tasks' own files and memory, or services and checks that you registered at an agent.\
                 """, cluster.name(), folder.toString().replace("'", "'\\''"), cluster.name());
     }
 
@@ -73,22 +80,37 @@ final class Backup {
         return Waiting.await("an answer of the leaders")
                 .atMost(ClusterReset.LIMIT)
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
-                .until(() -> inNomad() || (cluster.topology().hasConsul() && inConsul()), any -> true);
+                .until(
+                        () -> inNomad()
+                                || (cluster.topology().hasConsul() && inConsul())
+                                || (cluster.topology().vault()
+                                        && cluster.vault().hasData()),
+                        any -> true);
     }
 
     private boolean inNomad() {
         NomadClient nomad = cluster.nomad().inNamespace("*");
         return !nomad.jobs().list().isEmpty()
                 || !nomad.variables().list().isEmpty()
-                || cluster.nomad().namespaces().list().size() > 1;
+                || cluster.nomad().namespaces().list().size() > 1
+                || !cluster.nomad().operator().schedulerConfiguration().equals(SchedulerConfiguration.DEFAULT)
+                || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
+                        && !NodePools.BUILT_IN.containsAll(
+                                cluster.nomad().nodePools().list()))
+                || (VersionFacts.DYNAMIC_HOST_VOLUMES.holdsOnAllServers(cluster.topology())
+                        && !nomad.hostVolumes().list().isEmpty());
     }
 
     /** The mesh's entries are of many kinds, so a cluster with a mesh is always saved. */
     private boolean inConsul() {
         ConsulClient consul = cluster.consul();
         return cluster.topology().connect()
-                || !AgentSystem.OWN_SERVICES.containsAll(
-                        consul.catalog().services().keySet())
+                || consul.catalog().services().keySet().stream()
+                        .filter(name -> !AgentSystem.OWN_SERVICES.contains(name))
+                        .flatMap(name -> consul.catalog().service(name).stream())
+                        .anyMatch(service -> !service.serviceId().equals(VaultServer.SERVICE_ID))
+                || consul.catalog().nodes().size() > cluster.topology().nodes().size()
+                || !consul.sessions().list().isEmpty()
                 || !consul.kv().keys("").stream().allMatch(ClusterReset.READINESS_KEY::equals);
     }
 }

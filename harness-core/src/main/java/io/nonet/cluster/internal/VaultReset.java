@@ -4,6 +4,7 @@ import static io.nonet.client.internal.JsonNodes.valuesOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.vault.VaultClient;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Optional;
 public record VaultReset(VaultClient vault) {
     private static final String AT_START = "cubbyhole/nonet/at-start";
     private static final String POLICIES = "sys/policies/acl";
+    private static final String MOUNTS = "sys/mounts/";
 
     /** Notes what Vault has now as that which stays. */
     public void noteStart() {
@@ -31,18 +33,26 @@ public record VaultReset(VaultClient vault) {
 
     /** Removes all that came since, but for one policy. Without a note it keeps what any version up to Vault 2.0 starts with. */
     public void run(String keptPolicy) {
-        Optional<JsonNode> start = vault.read(AT_START);
-        for (String path :
-                added(vault.mounts().keySet(), start, "engines", "sys", "identity", "cubbyhole", "agent-registry")) {
-            // The database that issued a lease may be gone with its job.
-            vault.write("sys/leases/revoke-force/" + path, Map.of());
-            vault.delete("sys/mounts/" + path);
+        for (String path : added(keptPolicy)) {
+            if (path.startsWith(MOUNTS)) {
+                // The database that issued a lease may be gone with its job.
+                vault.write("sys/leases/revoke-force/" + path.substring(MOUNTS.length()), Map.of());
+            }
+            vault.delete(path);
         }
-        added(vault.authMethods().keySet(), start, "methods", "token")
-                .forEach(path -> vault.delete("sys/auth/" + path));
+    }
+
+    /** The paths that {@link #run} would delete. */
+    public List<String> added(String keptPolicy) {
+        Optional<JsonNode> start = vault.read(AT_START);
+        List<String> paths = new ArrayList<>();
+        added(vault.mounts().keySet(), start, "engines", "sys", "identity", "cubbyhole", "agent-registry")
+                .forEach(path -> paths.add(MOUNTS + path));
+        added(vault.authMethods().keySet(), start, "methods", "token").forEach(path -> paths.add("sys/auth/" + path));
         added(vault.list(POLICIES), start, "policies", "root", "default", "default-ceiling").stream()
                 .filter(name -> !name.equals(keptPolicy))
-                .forEach(name -> vault.delete(POLICIES + "/" + name));
+                .forEach(name -> paths.add(POLICIES + "/" + name));
+        return paths;
     }
 
     private static List<String> added(Collection<String> now, Optional<JsonNode> start, String kind, String... usual) {

@@ -1,0 +1,72 @@
+package io.nonet.cluster;
+
+import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.FileErrors;
+import io.nonet.observe.OwnerOnly;
+import io.nonet.topology.internal.VaultServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A copy of Vault's files in a folder of snapshots. Vault itself makes no snapshot of the storage {@code file}. */
+record VaultStorage(Cluster cluster, Path folder) {
+    private static final String ARCHIVE = "vault.tar";
+    private static final String TOKEN = "vault.token";
+    private static final String DATA = "var/lib/vault";
+    private static final String FILES = DATA + " " + VaultServer.UNSEAL_REQUEST.substring(1);
+
+    void save() throws IOException {
+        Machine machine = cluster.vault().machine();
+        NodeCopy copy = NodeCopy.on(cluster, machine.node());
+        String there = NodeCopy.temporary();
+        try {
+            Waiting.uninterruptibly(() -> {
+                machine.services().pause(Service.VAULT);
+                try {
+                    cluster.shell(machine.node()).run("umask 077 && tar -C / -cf " + there + " " + FILES);
+                } finally {
+                    machine.services().resume(Service.VAULT);
+                }
+            });
+            OwnerOnly.write(folder.resolve(TOKEN), cluster.vault().token().getBytes(StandardCharsets.UTF_8));
+            copy.download(there, folder.resolve(ARCHIVE));
+        } finally {
+            copy.remove(there);
+        }
+    }
+
+    /** Does nothing if the folder has no such copy. Safe to repeat. */
+    void restore() {
+        Path archive = folder.resolve(ARCHIVE);
+        if (!Files.exists(archive)) {
+            return;
+        }
+        if (!cluster.topology().vault()) {
+            new Procedure(cluster).warn("This cluster has no Vault, so " + archive + " is not restored.");
+            return;
+        }
+        Vault vault = cluster.vault();
+        NodeCopy copy = NodeCopy.on(cluster, vault.machine().node());
+        NodeShell shell = cluster.shell(vault.machine().node());
+        String there = NodeCopy.temporary();
+        try {
+            String token = Files.readString(folder.resolve(TOKEN)).strip();
+            copy.upload(archive, there);
+            if (!shell.exec("tar -tf " + there + " " + FILES + " >/dev/null").succeeded()) {
+                throw SnapshotFile.wrong(archive, "it is not whole.");
+            }
+            vault.machine().services().stop(Service.VAULT);
+            shell.run("find /" + DATA + " -mindepth 1 -delete && tar -C / -xf " + there + " " + FILES);
+            vault.open();
+            if (!token.equals(vault.token())) {
+                vault.takeOverFrom(token);
+            }
+            vault.admitNomad();
+        } catch (IOException e) {
+            throw SnapshotFile.wrong(folder, "it cannot be read: " + FileErrors.fileAndReason(e));
+        } finally {
+            copy.remove(there);
+        }
+    }
+}
