@@ -74,12 +74,12 @@
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
         <amqp-client.version>5.38.0</amqp-client.version>
+        <ant.version>1.10.15</ant.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.3.0</awaitility.version>
         <archunit.version>1.5.0</archunit.version>
         <bouncycastle.version>1.87</bouncycastle.version>
-        <!-- The version that Testcontainers brings. Later ones need a newer commons-lang3 than Spring Boot 3.3 has. Nonet uses only tar. -->
-        <commons-compress.version>1.24.0</commons-compress.version>
+        <commons-codec.version>1.19.0</commons-codec.version>
         <docker-java.version>3.7.1</docker-java.version>
         <!-- The user's Testcontainers chooses docker-java's API, and a core does not load with an older API. This is that of 1.19. -->
         <docker-java-core.version>3.3.6</docker-java-core.version>
@@ -248,6 +248,13 @@
                 <groupId>com.github.docker-java</groupId>
                 <artifactId>docker-java-core</artifactId>
                 <version>${docker-java-core.version}</version>
+                <!-- The user's Testcontainers chooses it. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.apache.commons</groupId>
+                        <artifactId>commons-compress</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>com.github.docker-java</groupId>
@@ -265,10 +272,23 @@
                 <artifactId>value-annotations</artifactId>
                 <version>2.10.1</version>
             </dependency>
+            <!-- For tar. Not commons-compress: Testcontainers 2 needs a new one, which fails on the commons-lang3 and commons-io of many
+                 builds. -->
             <dependency>
-                <groupId>org.apache.commons</groupId>
-                <artifactId>commons-compress</artifactId>
-                <version>${commons-compress.version}</version>
+                <groupId>org.apache.ant</groupId>
+                <artifactId>ant</artifactId>
+                <version>${ant.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.apache.ant</groupId>
+                        <artifactId>ant-launcher</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>commons-codec</groupId>
+                <artifactId>commons-codec</artifactId>
+                <version>${commons-codec.version}</version>
             </dependency>
             <!-- These only select one version each, because docker-java, Selenium, commons-compress, AssertJ and Kotlin ask
                  for different ones. -->
@@ -652,6 +672,8 @@
                         <configuration>
                             <skip>${skipScenarios}</skip>
                             <target unless="skipITs">
+                                <!-- They would pass for this build's, if that is stopped. -->
+                                <delete dir="${project.basedir}/runs" includes="index.html,junit.xml,open-test-report.xml,summary.json,summary.md" quiet="true" />
                                 <property name="problemFile" location="${project.build.directory}/prepare.txt" />
                                 <echo file="${problemFile}" message="cluster-tests/prepare has failed; see its output above.${line.separator}${withoutDocker}" />
                                 <!-- The group smoke needs no other images than this class. -->

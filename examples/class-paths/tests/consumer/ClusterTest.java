@@ -24,7 +24,7 @@ class ClusterTest {
         ofTheFirst = folder;
         var shop = RunningJob.deploy(cluster, JobFile.read(Path.of("../../own-job-test/shop.nomad.hcl")));
         try (var traffic = shop.traffic("/");
-                var slow = Chaos.on(cluster).slowDown(cluster.consulEndpoint(shop.anyClient().name()), Duration.ofMillis(200))) {
+                var slow = Chaos.on(cluster).slowDown(cluster.consulEndpoint(shop.anyClient()), Duration.ofMillis(200))) {
             cluster.consul().kv().put("left", "over");
             assertThat(traffic).hasNoFailures();
         }

@@ -23,4 +23,19 @@ class LinkageTest {
         assertThat(uses).hasSizeGreaterThan(1000);
         assertThat(uses.stream().filter(use -> use.getTarget().resolveMember().isEmpty()).map(JavaAccess::getDescription)).isEmpty();
     }
+
+    /** Each of these libraries calls another of them, whose version the build has chosen separately. */
+    @Test
+    void allThatTheseLibrariesUseOfEachOtherExists() {
+        List<JavaAccess<?>> uses = new ClassFileImporter()
+                .importPackages("org.testcontainers.containers", "org.testcontainers.images", "org.testcontainers.utility",
+                        "org.apache.commons.compress.archivers.tar", "com.github.dockerjava.core", "com.fasterxml.jackson.datatype")
+                .stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(use -> use.getTargetOwner().getName().matches("(org.apache.commons|com.github.dockerjava|com.google.common|com.fasterxml).*"))
+                .toList();
+
+        assertThat(uses).hasSizeGreaterThan(1000);
+        assertThat(uses.stream().filter(use -> use.getTarget().resolveMember().isEmpty()).map(JavaAccess::getDescription)).isEmpty();
+    }
 }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarOutputStream;
 
 /** Packs files as a tar stream, which machines unpack at their root folder. */
 public final class FileArchive {
@@ -31,26 +31,26 @@ public final class FileArchive {
      */
     public static InputStream ofFolder(Path folder) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes);
+        try (TarOutputStream tar = new TarOutputStream(bytes);
                 Stream<Path> found = Files.walk(folder)) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            tar.setLongFileMode(TarOutputStream.LONGFILE_POSIX);
             for (Path path : (Iterable<Path>) found.sorted()::iterator) {
                 String name = folder.relativize(path).toString().replace('\\', '/');
                 boolean isFolder = Files.isDirectory(path);
                 if (name.isEmpty() || !(isFolder || Files.isRegularFile(path))) {
                     continue;
                 }
-                TarArchiveEntry entry = new TarArchiveEntry(isFolder ? name + "/" : name);
+                TarEntry entry = new TarEntry(isFolder ? name + "/" : name);
                 entry.setMode(isFolder || Files.isExecutable(path) ? 0777 : 0666);
                 entry.setSize(isFolder ? 0 : Files.size(path));
                 if (bytes.size() + entry.getSize() > MAX_BYTES) {
                     throw new IOException("the folder has more than " + (MAX_BYTES >> 20) + " MB");
                 }
-                tar.putArchiveEntry(entry);
+                tar.putNextEntry(entry);
                 if (!isFolder) {
                     Files.copy(path, tar);
                 }
-                tar.closeArchiveEntry();
+                tar.closeEntry();
             }
         }
         return new ByteArrayInputStream(bytes.toByteArray());
@@ -63,15 +63,15 @@ public final class FileArchive {
      */
     public static InputStream ofContents(Map<String, byte[]> contents) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, UTF_8.name())) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        try (TarOutputStream tar = new TarOutputStream(bytes, UTF_8.name())) {
+            tar.setLongFileMode(TarOutputStream.LONGFILE_POSIX);
             for (Map.Entry<String, byte[]> file : contents.entrySet()) {
-                TarArchiveEntry entry = new TarArchiveEntry(file.getKey());
+                TarEntry entry = new TarEntry(file.getKey());
                 entry.setMode(entry.isDirectory() ? 0700 : 0600);
                 entry.setSize(file.getValue().length);
-                tar.putArchiveEntry(entry);
+                tar.putNextEntry(entry);
                 tar.write(file.getValue());
-                tar.closeArchiveEntry();
+                tar.closeEntry();
             }
         }
         return new ByteArrayInputStream(bytes.toByteArray());
@@ -89,17 +89,17 @@ public final class FileArchive {
      */
     public static InputStream of(List<MachineFile> files, int owner) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        try (TarOutputStream tar = new TarOutputStream(bytes)) {
+            tar.setLongFileMode(TarOutputStream.LONGFILE_POSIX);
             for (MachineFile file : files) {
                 byte[] content = file.content().getBytes(UTF_8);
-                TarArchiveEntry entry = new TarArchiveEntry(file.path().substring(1));
+                TarEntry entry = new TarEntry(file.path().substring(1));
                 entry.setMode(file.mode());
                 entry.setSize(content.length);
                 entry.setIds(owner, owner);
-                tar.putArchiveEntry(entry);
+                tar.putNextEntry(entry);
                 tar.write(content);
-                tar.closeArchiveEntry();
+                tar.closeEntry();
             }
         }
         return new ByteArrayInputStream(bytes.toByteArray());

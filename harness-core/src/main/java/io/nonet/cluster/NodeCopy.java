@@ -21,10 +21,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.tools.tar.TarConstants;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarInputStream;
+import org.apache.tools.tar.TarOutputStream;
 
 /**
  * Copies files and folders to and from a node that is up, as {@code cp -r} does: into the target if that is a folder, else under the
@@ -83,16 +83,15 @@ public final class NodeCopy {
 
     private static void pack(Path source, Path archive) throws IOException {
         long bytes = 0;
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(archive), UTF_8.name());
+        try (TarOutputStream tar = new TarOutputStream(Files.newOutputStream(archive), UTF_8.name());
                 Stream<Path> found = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            tar.setLongFileMode(TarOutputStream.LONGFILE_POSIX);
             for (Path path : (Iterable<Path>) found::iterator) {
                 boolean isFolder = Files.isDirectory(path);
                 if (!isFolder && !Files.isRegularFile(path)) {
                     throw new IOException(path + " is neither a file nor a folder");
                 }
-                TarArchiveEntry entry =
-                        new TarArchiveEntry(Path.of("copy").resolve(source.relativize(path)) + (isFolder ? "/" : ""));
+                TarEntry entry = new TarEntry(Path.of("copy").resolve(source.relativize(path)) + (isFolder ? "/" : ""));
                 entry.setMode(Files.getPosixFilePermissions(path).stream()
                         .mapToInt(permission -> 0400 >> ALL.indexOf(permission))
                         .sum());
@@ -101,11 +100,11 @@ public final class NodeCopy {
                 if (bytes > MOST_BYTES) {
                     throw new IOException("it has more than 2 GiB");
                 }
-                tar.putArchiveEntry(entry);
+                tar.putNextEntry(entry);
                 if (!isFolder) {
                     Files.copy(path, tar);
                 }
-                tar.closeArchiveEntry();
+                tar.closeEntry();
             }
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
@@ -161,9 +160,9 @@ public final class NodeCopy {
     static List<String> unpack(InputStream archive, Path target) throws IOException {
         List<String> leftOut = new ArrayList<>();
         Path root = target.toAbsolutePath().normalize();
-        TarArchiveInputStream tar = new TarArchiveInputStream(archive, UTF_8.name());
+        TarInputStream tar = new TarInputStream(archive, UTF_8.name());
         Path first = null;
-        for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
+        for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path name = Path.of("/", entry.getName()).normalize();
             first = first == null ? name : first;
             Path path = root.resolve(first.relativize(name)).normalize();

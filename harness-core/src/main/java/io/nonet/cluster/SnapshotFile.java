@@ -26,8 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarInputStream;
 
 /**
  * What Nonet needs to know of a snapshot of Consul or Nomad: a tar archive in gzip with {@code meta.json}, {@code state.bin} and {@code
@@ -64,8 +64,8 @@ record SnapshotFile(
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path));
                 InputStream plain = unzipped(path, file)) {
             try {
-                TarArchiveInputStream tar = new TarArchiveInputStream(plain);
-                for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
+                TarInputStream tar = new TarInputStream(plain);
+                for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                     if (entry.getName().equals("SHA256SUMS")) {
                         listed = new String(tar.readNBytes(CHUNK), ISO_8859_1);
                     } else {

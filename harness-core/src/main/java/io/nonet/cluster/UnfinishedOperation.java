@@ -2,6 +2,7 @@ package io.nonet.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.cluster.internal.ShellWord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -85,8 +86,6 @@ public record UnfinishedOperation(List<String> arguments, List<String> subjects,
     /** Such as {@code node replace consul-1}. */
     @Override
     public String toString() {
-        return arguments.stream()
-                .map(word -> word.matches("[\\w./=-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        return arguments.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     }
 }

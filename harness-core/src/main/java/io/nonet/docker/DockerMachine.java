@@ -37,7 +37,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarInputStream;
 
 /**
  * A machine that runs as a container.
@@ -197,9 +197,9 @@ record DockerMachine(
     public String log(Service service, int lines) {
         String path = "/var/log/nonet/" + service.label() + "/current";
         // The engine returns the file in a tar archive.
-        try (var tar = new TarArchiveInputStream(
-                docker.copyArchiveFromContainerCmd(id, path).exec())) {
-            tar.getNextTarEntry();
+        try (var tar =
+                new TarInputStream(docker.copyArchiveFromContainerCmd(id, path).exec())) {
+            tar.getNextEntry();
             List<String> all = new String(tar.readAllBytes(), UTF_8).lines().toList();
             return String.join("\n", all.subList(Math.max(0, all.size() - lines), all.size()));
         } catch (NotFoundException e) {

@@ -36,7 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarInputStream;
 import org.testcontainers.utility.PathUtils;
 
 /**
@@ -156,8 +156,8 @@ final class MachineImage {
                 InputStream archive =
                         docker.copyArchiveFromContainerCmd(container.id(), path).exec();
                 UnfinishedFile part = UnfinishedFile.in(requireNonNull(target.getParent(), "target's folder"))) {
-            TarArchiveInputStream tar = new TarArchiveInputStream(archive);
-            if (tar.getNextTarEntry() == null) {
+            TarInputStream tar = new TarInputStream(archive);
+            if (tar.getNextEntry() == null) {
                 throw new IOException("the archive is empty");
             }
             Files.copy(tar, part.path(), StandardCopyOption.REPLACE_EXISTING);

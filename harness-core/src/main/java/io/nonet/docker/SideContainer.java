@@ -36,7 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarInputStream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
@@ -221,9 +221,9 @@ public final class SideContainer implements AutoCloseable {
      * @throws EnvironmentUnusableException if there is none
      */
     public String read(String path) {
-        try (var archive = new TarArchiveInputStream(
-                docker.copyArchiveFromContainerCmd(id, path).exec())) {
-            archive.getNextTarEntry();
+        try (var archive =
+                new TarInputStream(docker.copyArchiveFromContainerCmd(id, path).exec())) {
+            archive.getNextEntry();
             return new String(archive.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | DockerException e) {
             throw failed(name, "cannot read " + path + ": " + e.getMessage(), e);

@@ -11,9 +11,9 @@ import io.nonet.junit.ClusterReset.StateNotRestoredException;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,15 +92,6 @@ final class AttachedCluster extends ReusedCluster {
         return cluster;
     }
 
-    /** Such a thread would wait for itself. */
-    void requireNoUseByThisThread() {
-        if (inUse.availablePermits() == 0 && Thread.currentThread().equals(userThread)) {
-            throw new EnvironmentUnusableException(
-                    "This test needs two clusters at once, but nonet.cluster chooses " + name + " for both.",
-                    "Run it without nonet.cluster.");
-        }
-    }
-
     /** A warning if the cluster has faults: a reset does not heal them, and this cluster cannot be replaced. */
     private Optional<String> activeFaults(Cluster cluster) {
         List<String> faults = cluster.directory().activeFaults();
@@ -141,12 +132,8 @@ final class AttachedCluster extends ReusedCluster {
         if (test != null) {
             test.interrupt();
         }
-        try {
-            if (inUse.tryAcquire(TEST_STOP_SECONDS, TimeUnit.SECONDS)) {
-                inUse.release();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (turns.takeWithin(Duration.ofSeconds(TEST_STOP_SECONDS))) {
+            turns.release();
         }
         resetUnlessKept();
     }

@@ -2,12 +2,21 @@ package io.nonet.junit;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.topology.Topology;
+import io.nonet.topology.pki.SecretsIssuer;
 import java.net.URL;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Checks the libraries whose versions the user's build chooses, so that a test fails with a sentence instead of a linkage error. */
 final class ClassPath {
@@ -35,6 +44,12 @@ final class ClassPath {
                     "failFast",
                     "declare org.awaitility:awaitility"));
 
+    /** The first class in a linkage error's message, other than a method's return type. */
+    private static final Pattern MISSING = Pattern.compile("(?:'\\S+ )?((?:[a-z][a-z0-9_]*[./])+[A-Z][\\w$]*)");
+
+    private static boolean isChecked;
+    private static @Nullable EnvironmentUnusableException problem;
+
     private ClassPath() {}
 
     /** @param remedy how a POM chooses the version */
@@ -48,12 +63,82 @@ final class ClassPath {
     }
 
     /** @throws EnvironmentUnusableException if one is too old or missing, or its parts do not fit each other */
-    static void check() {
-        ClassLoader loader = ClassPath.class.getClassLoader();
+    static synchronized void check() {
+        // Only the first use of a class tells why it cannot be initialised.
+        if (!isChecked) {
+            isChecked = true;
+            ClassLoader loader = ClassPath.class.getClassLoader();
+            try {
+                requireVersions(loader);
+                useBouncyCastle();
+                warnOfHiddenOkHttp(loader);
+            } catch (EnvironmentUnusableException e) {
+                problem = e;
+            } catch (LinkageError e) {
+                problem = mismatch(e, loader);
+            }
+        }
+        if (problem != null) {
+            throw problem;
+        }
+    }
+
+    /** Its three artifacts call each other, and a launch would use them only after it has created machines. */
+    private static void useBouncyCastle() {
+        var unused = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
+    }
+
+    /** Connects or launches, which uses the other libraries. Throws a sentence in place of a linkage error. */
+    static <T> T explaining(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException | LinkageError e) {
+            Optional<Throwable> link =
+                    TestRun.withCauses(e).filter(LinkageError.class::isInstance).findFirst();
+            if (link.isPresent() && !(e instanceof EnvironmentUnusableException)) {
+                throw mismatch(link.get(), ClassPath.class.getClassLoader());
+            }
+            throw e;
+        }
+    }
+
+    private static EnvironmentUnusableException mismatch(Throwable error, ClassLoader loader) {
+        String caller = Stream.of(error.getStackTrace())
+                .map(frame -> jarOf(loader, frame.getClassName()))
+                .filter(jar -> jar.endsWith(".jar"))
+                .findFirst()
+                .orElse("a library");
+        Matcher missing = MISSING.matcher(String.valueOf(error.getMessage()));
+        String found = missing.find() ? jarOfPackage(loader, missing.group(1).replace('.', '/')) : "the class path";
+        return new EnvironmentUnusableException(
+                "The libraries of the tests do not fit each other: " + caller + " needs "
+                        + Story.reason(error).lines().findFirst().orElseThrow() + ", which " + found + " lacks.",
+                "In your build, choose the versions that " + caller
+                        + " depends on, or an older one of that; a BOM may have pinned them.");
+    }
+
+    private static String jarOfPackage(ClassLoader loader, String path) {
+        URL folder = loader.getResource(path.substring(0, path.lastIndexOf('/')));
+        return folder == null ? "the class path" : nameOfJar(folder);
+    }
+
+    /** Their artifacts have different names, so a build keeps both. */
+    private static void warnOfHiddenOkHttp(ClassLoader loader) {
+        if (has(loader, "okhttp3.OkHttpClient", "fastFallback")
+                && loader.getResource("okhttp3/internal/Util.class") != null) {
+            LoggerFactory.getLogger(ClassPath.class)
+                    .warn(
+                            "Your tests run with {}, which hides {}. To have the latter, declare Nonet after your other dependencies.",
+                            jarOf(loader, "okhttp3.OkHttpClient"),
+                            jarOf(loader, "okhttp3.internal.Util"));
+        }
+    }
+
+    private static void requireVersions(ClassLoader loader) {
         for (Library library : LIBRARIES) {
-            library.problem(loader).ifPresent(problem -> {
+            library.problem(loader).ifPresent(old -> {
                 throw new EnvironmentUnusableException(
-                        problem, "In your build, " + library.remedy() + " in such a version.");
+                        old, "In your build, " + library.remedy() + " in such a version.");
             });
         }
         requireOneJackson(loader);
@@ -90,6 +175,10 @@ final class ClassPath {
 
     private static String jarOf(ClassLoader loader, String type) {
         URL file = loader.getResource(type.replace('.', '/') + ".class");
-        return file == null ? "none" : file.toString().replaceFirst(".*/([^/]+)!/.*", "$1");
+        return file == null ? "none" : nameOfJar(file);
+    }
+
+    private static String nameOfJar(URL file) {
+        return file.toString().replaceFirst(".*/([^/]+)!/.*", "$1");
     }
 }

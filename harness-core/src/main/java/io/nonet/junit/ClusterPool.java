@@ -114,16 +114,26 @@ final class ClusterPool implements AutoCloseable {
     void lend(ClusterRequest request, TestRun run) {
         follow(run);
         if (attached.isPresent()) {
-            attached.get().requireNoUseByThisThread();
-            lendExclusively(attached.get(), request, run);
+            if (!lendExclusively(attached.get(), request, run)) {
+                throw new EnvironmentUnusableException(
+                        attached.get().turns.deadlock(run.name()),
+                        "Run them without nonet.cluster, so that they can have two clusters at once.");
+            }
             return;
         }
         shared.values().forEach(SharedCluster::removeIfUnused);
-        if (request.fresh()) {
-            String fresh = launch(request, run);
-            run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
-        } else {
-            lendExclusively(shared(request.sharingKey()), request, run);
+        if (!request.fresh()) {
+            SharedCluster cluster = shared(request.sharingKey());
+            if (lendExclusively(cluster, request, run)) {
+                return;
+            }
+            new Story(run.timeline()).warn(cluster.turns.deadlock(run.name()) + " So it gets a cluster of its own.");
+        }
+        String fresh = launch(request, run);
+        run.use(launcher().attach(fresh, run.timeline()), () -> keepOrRemove(fresh, run.keep()));
+        if (!request.fresh()) {
+            // The launch leaves a key, which no test of a shared cluster expects.
+            new ClusterReset(run.cluster()).run();
         }
     }
 
@@ -144,16 +154,19 @@ final class ClusterPool implements AutoCloseable {
         return attached.isPresent() || (!request.fresh() && shared(request.sharingKey()).name != null);
     }
 
-    /** Waits until no other test uses the cluster, prepares it and lends it. */
-    private static void lendExclusively(ReusedCluster cluster, ClusterRequest request, TestRun run) {
-        cluster.inUse.acquireUninterruptibly();
+    /** Waits until no other test uses the cluster, prepares it and lends it. Returns false if that would be a deadlock. */
+    private static boolean lendExclusively(ReusedCluster cluster, ClusterRequest request, TestRun run) {
+        if (!cluster.turns.take(run.name())) {
+            return false;
+        }
         try {
             run.use(cluster.prepare(request, run), () -> {
                 cluster.giveBack(run.keep());
-                cluster.inUse.release();
+                cluster.turns.release();
             });
+            return true;
         } catch (RuntimeException | Error e) {
-            cluster.inUse.release();
+            cluster.turns.release();
             throw e;
         }
     }
@@ -201,7 +214,12 @@ final class ClusterPool implements AutoCloseable {
         if (launcher == null) {
             try {
                 launcher = new ClusterLauncher(
-                        connect.get(), clock, false, workingDirectory, LIFETIME, ClusterLauncher.DEFAULT_LIMIT);
+                        ClassPath.explaining(connect),
+                        clock,
+                        false,
+                        workingDirectory,
+                        LIFETIME,
+                        ClusterLauncher.DEFAULT_LIMIT);
             } catch (EnvironmentUnusableException e) {
                 connectionFailure = e;
                 throw e;
@@ -223,7 +241,8 @@ final class ClusterPool implements AutoCloseable {
                     "Launching cluster {}: {}",
                     cluster,
                     request.topology().nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
-            connected.launch(request.topology().withName(cluster), run.folder().runId(), run.timeline(), run);
+            ClassPath.explaining(() -> connected.launch(
+                    request.topology().withName(cluster), run.folder().runId(), run.timeline(), run));
             return cluster;
         } catch (RuntimeException | Error e) {
             if (run.keep()) {
@@ -417,7 +436,7 @@ final class ClusterPool implements AutoCloseable {
 
         /** Removes the cluster if no test class uses it. The next test that needs it launches another. */
         private void removeIfUnused() {
-            if (!inUse.tryAcquire()) {
+            if (!turns.takeWithin(Duration.ZERO)) {
                 return;
             }
             try {
@@ -430,7 +449,7 @@ final class ClusterPool implements AutoCloseable {
                     tryToRemove(current);
                 }
             } finally {
-                inUse.release();
+                turns.release();
             }
         }
     }

@@ -116,6 +116,7 @@ public final class NonetCluster implements Startable, TestLifecycleAware {
         started.run().reportAtExit(started.tests()::failures);
         try {
             record.timeline().addListener(new TestLog());
+            settings.gradleWarning().ifPresent(new Story(record.timeline())::warn);
             clusters.lend(request, started.run());
             running = started;
         } catch (RuntimeException | Error e) {

@@ -67,6 +67,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
  *   <li>{@code nonet.runs}: the folder for run folders; default {@code runs}
  *   <li>{@code nonet.keep}: {@code always}, {@code on-failure} or {@code never}; see {@link Keep}
  *   <li>{@code nonet.repeat}: the command that is recorded for repeating a test; {@code nonet.repeat.NAME} for the scenario of this name
+ *   <li>{@code nonet.gradle.task}: the path of Gradle's task, for that command
  *   <li>{@code nonet.seed}: the seed for everything random
  *   <li>{@code nonet.cluster}: the name of a running cluster that all tests use
  *       instead of launching one. It is reset before each test and at the end, so <b>all jobs and keys in it are deleted</b>

@@ -1,12 +1,10 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
-import java.util.concurrent.Semaphore;
 
 /** A cluster that tests use one after the other. */
 abstract class ReusedCluster {
-    // Not a lock, because a test may end on another thread than it began on.
-    final Semaphore inUse = new Semaphore(1, true);
+    final Turns turns = new Turns();
 
     /** Resets the cluster for a test. */
     abstract Cluster prepare(ClusterRequest request, TestRun run);

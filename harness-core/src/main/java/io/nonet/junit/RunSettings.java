@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.Provisioner;
+import io.nonet.cluster.internal.ShellWord;
 import io.nonet.docker.DockerProvisioner;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +38,8 @@ record RunSettings(
         Optional<Long> seed,
         boolean ryuk,
         Properties properties) {
+    private static final String GRADLE_TASK = "nonet.gradle.task";
+
     /**
      * Reads the settings.
      *
@@ -105,31 +109,49 @@ record RunSettings(
 
     /**
      * The command that repeats one test with the same seed, from {@code nonet.repeat.NAME} or {@code nonet.repeat}. Replaces
-     * {@code {test}} with {@code Class#method}, {@code {scenario}} with the name of its {@link Scenario}, {@code {seed}}, and
+     * {@code {test}} with the test as the build tool names it, {@code {scenario}} with the name of its {@link Scenario}, {@code {seed}}, and
      * {@code {versions}} with the properties that choose its versions, each after a space.
      */
     String repeatCommand(Class<?> test, String method, long seed) {
-        String name = test.getName() + (method.isEmpty() ? "" : "#" + method);
+        String name = test.getName() + (method.isEmpty() ? "" : (isGradle() ? "." : "#") + method);
         String scenario = scenarioName(test);
         String versions = options(Arrays.stream(Agent.values())
                 .flatMap(agent -> Stream.of(
                         property(agent), property(agent) + "." + scenario, "nonet.upgrade." + agent.label())));
         String place =
                 cloud().isEmpty() ? "" : options(Stream.of("nonet.on", "nonet.region", "nonet.size", "nonet.budget"));
-        String defaultCommand = "mvn -B test -Dtest={test} -Dnonet.seed={seed}" + versions + place
-                + (ryuk ? "" : " -Dnonet.ryuk=false");
+        String defaultCommand = (isGradle() ? gradleCommand() : "mvn -B test -Dtest={test}") + " -Dnonet.seed={seed}"
+                + versions + place + (ryuk ? "" : " -Dnonet.ryuk=false");
         return properties
                 .getProperty("nonet.repeat." + scenario, properties.getProperty("nonet.repeat", defaultCommand))
                 .replace("{scenario}", scenario)
                 .replace("{versions}", versions)
-                // Quoted, because the name of a nested class contains a dollar sign.
-                .replace("{test}", name.contains("$") ? "'" + name + "'" : name)
-                .replace("{seed}", Long.toString(seed));
+                .replace("{seed}", Long.toString(seed))
+                .replace("{test}", ShellWord.of(name));
+    }
+
+    private boolean isGradle() {
+        return properties.containsKey("org.gradle.test.worker");
+    }
+
+    private String gradleCommand() {
+        boolean hasWrapper = Files.exists(
+                TestProvider.projectOf(Path.of("").toAbsolutePath()).resolve("gradlew"));
+        return (hasWrapper ? "./gradlew " : "gradle ") + ShellWord.of(properties.getProperty(GRADLE_TASK, "test"))
+                + " --rerun --tests {test}";
+    }
+
+    /** A warning if Gradle runs the tests without the manual's block. */
+    Optional<String> gradleWarning() {
+        return isGradle() && !properties.containsKey(GRADLE_TASK)
+                ? Optional.of(
+                        "This Gradle build lacks the block in Nonet's docs/library.md. Without it, Gradle skips the tests after a change of a job file, and does not pass -Dnonet.… on to them.")
+                : Optional.empty();
     }
 
     private String options(Stream<String> names) {
         return names.filter(properties::containsKey)
-                .map(property -> " -D" + property + "=" + properties.getProperty(property))
+                .map(property -> " -D" + property + "=" + ShellWord.of(properties.getProperty(property)))
                 .collect(Collectors.joining());
     }
 

@@ -56,7 +56,7 @@ record TestProvider(Path folder, Supplier<Provisioner> connect) {
     }
 
     /** The top folder of the build, which all its modules share, and which no {@code mvn clean} empties. */
-    private static Path projectOf(Path here) {
+    static Path projectOf(Path here) {
         Path project = here;
         for (Path folder : upwards(here).toList()) {
             if (BUILD_FILES.stream().map(folder::resolve).anyMatch(Files::exists)) {

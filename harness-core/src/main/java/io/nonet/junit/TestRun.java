@@ -68,6 +68,11 @@ final class TestRun implements LaunchFailure {
         return requireNonNull(cluster, "a test that has no cluster");
     }
 
+    /** Such as {@code ShopTest-answers}. */
+    String name() {
+        return folder().runId().replaceFirst("^[^-]*-", "");
+    }
+
     RunFolder folder() {
         return record.folder();
     }

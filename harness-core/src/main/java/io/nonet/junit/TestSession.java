@@ -1,10 +1,10 @@
 package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.EnvironmentUnusableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -19,7 +19,7 @@ final class TestSession implements AutoCloseable {
     /** Of the test and its dynamic tests; empty for one of those that has passed. */
     private final List<Optional<TestFailure>> results = new CopyOnWriteArrayList<>();
     /** For the tests of a class, which take turns. */
-    private final Semaphore inUse = new Semaphore(1, true);
+    private final Turns turns = new Turns();
 
     private volatile boolean hasStarted;
 
@@ -50,12 +50,16 @@ final class TestSession implements AutoCloseable {
 
     /** Lends the cluster of this class to one of its tests, without a reset. What the set-up has kept of it records in that test's run. */
     void lend(TestRun test) {
-        inUse.acquireUninterruptibly();
+        if (!turns.take(test.name())) {
+            throw new EnvironmentUnusableException(
+                    turns.deadlock(test.name()),
+                    "Annotate the class that sets up the cluster with @Execution(SAME_THREAD).");
+        }
         Cluster cluster = run.cluster();
         cluster.recordOn(test.timeline());
         test.use(cluster, () -> {
             cluster.recordOn(run.timeline());
-            inUse.release();
+            turns.release();
         });
         new ClusterReset(cluster).recover();
     }

@@ -146,6 +146,7 @@ final class TestSessions {
                                         method.orElse(OF_THE_CLASS),
                                         seed,
                                         run.folder().path()));
+        settings.gradleWarning().ifPresent(new Story(run.timeline())::warn);
         recorded.add(context.getUniqueId());
         return new TestSession(context, run, seed, observer != null);
     }

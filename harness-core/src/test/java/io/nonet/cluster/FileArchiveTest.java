@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,8 +17,8 @@ class FileArchiveTest {
         Files.write(Files.createDirectories(folder.resolve("a/b")).resolve("bytes"), new byte[] {0, (byte) 0xff});
 
         List<String> found = new ArrayList<>();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(FileArchive.ofFolder(folder))) {
-            for (var entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
+        try (TarInputStream tar = new TarInputStream(FileArchive.ofFolder(folder))) {
+            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 found.add(entry.getName() + " " + tar.readAllBytes().length);
             }
         }

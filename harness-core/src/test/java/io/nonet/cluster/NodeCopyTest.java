@@ -10,26 +10,23 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.tools.tar.TarConstants;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeCopyTest {
     @Test
     void writesOnlyPrivateFilesAndOnlyBelowTheTarget(@TempDir Path folder) throws IOException {
-        TarArchiveEntry link = new TarArchiveEntry("./logs/link", TarConstants.LF_SYMLINK);
+        TarEntry link = new TarEntry("./logs/link", TarConstants.LF_SYMLINK);
         link.setLinkName("/etc");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
-            for (TarArchiveEntry entry : List.of(
-                    new TarArchiveEntry("./logs/"),
-                    new TarArchiveEntry("./logs/a"),
-                    link,
-                    new TarArchiveEntry("./logs/../b"))) {
-                tar.putArchiveEntry(entry);
-                tar.closeArchiveEntry();
+        try (TarOutputStream tar = new TarOutputStream(bytes)) {
+            for (TarEntry entry :
+                    List.of(new TarEntry("./logs/"), new TarEntry("./logs/a"), link, new TarEntry("./logs/../b"))) {
+                tar.putNextEntry(entry);
+                tar.closeEntry();
             }
         }
 

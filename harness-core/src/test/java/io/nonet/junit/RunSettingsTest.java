@@ -7,6 +7,7 @@ import io.nonet.cluster.Keep;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
@@ -164,4 +165,22 @@ class RunSettingsTest {
 
     @Scenario(name = "some-name", summary = "Shows something.", typicalSeconds = 1)
     private static final class SomeScenario {}
+
+    @Test
+    void underGradleAShellReadsTheRepeatCommandAsGradleNeedsIt() throws IOException {
+        properties.setProperty("org.gradle.test.worker", "3");
+        properties.setProperty("nonet.gradle.task", ":shop:clusterTest");
+        String command = RunSettings.of(properties).repeatCommand(Map.Entry.class, "it's `up`", 7);
+
+        Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + command).start();
+
+        assertThat(shell.inputReader().lines())
+                .containsExactly(
+                        "gradle",
+                        ":shop:clusterTest",
+                        "--rerun",
+                        "--tests",
+                        "java.util.Map$Entry.it's `up`",
+                        "-Dnonet.seed=7");
+    }
 }

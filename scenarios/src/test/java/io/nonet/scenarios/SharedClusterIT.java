@@ -15,11 +15,17 @@ import io.nonet.topology.NodeSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** How long a cluster lives that several test classes share. */
@@ -59,6 +65,19 @@ class SharedClusterIT {
     void isResetAfterAutopilotHasRemovedAServer() {
         EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(LosesAVoter.class))
+                .execute()
+                .testEvents()
+                .assertStatistics(tests -> tests.succeeded(2));
+    }
+
+    @Test
+    @Timeout(value = 3, unit = TimeUnit.MINUTES)
+    void aTestThatHoldsALockOfJUnitDoesNotWaitForAClassThatNeedsIt() {
+        EngineTestKit.engine("junit-jupiter")
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
+                .configurationParameter("junit.jupiter.execution.parallel.mode.default", "concurrent")
+                .configurationParameter("junit.jupiter.execution.parallel.config.dynamic.factor", "4")
+                .selectors(selectClass(HoldsTheCluster.class), selectClass(HoldsTheLock.class))
                 .execute()
                 .testEvents()
                 .assertStatistics(tests -> tests.succeeded(2));
@@ -131,6 +150,38 @@ class SharedClusterIT {
                                             .size()
                                     == 2);
                 }
+            }
+        }
+    }
+
+    @NonetTest(config = ONE)
+    static class HoldsTheCluster {
+        static final CyclicBarrier BOTH_HOLD = new CyclicBarrier(2);
+
+        @BeforeAll
+        static void setUp(Cluster cluster) throws Exception {
+            cluster.consul().kv().put("set", "up");
+            BOTH_HOLD.await();
+        }
+
+        @Test
+        @ResourceLock("any")
+        void needsTheLock(Cluster cluster) {
+            assertThat(cluster.consul().kv().keys("")).containsExactly("set");
+        }
+    }
+
+    static class HoldsTheLock {
+        @RegisterExtension
+        static final BeforeEachCallback MEETING = context -> HoldsTheCluster.BOTH_HOLD.await();
+
+        @Nested
+        @NonetTest(config = ONE)
+        class Inner {
+            @Test
+            @ResourceLock("any")
+            void needsTheCluster(Cluster cluster) {
+                assertThat(cluster.consul().kv().keys("")).isEmpty();
             }
         }
     }

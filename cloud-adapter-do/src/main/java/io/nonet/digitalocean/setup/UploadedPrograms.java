@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarOutputStream;
 
 /**
  * Sends the programs from this computer's machine image to each machine, as archives that are made once.
@@ -114,15 +114,15 @@ public record UploadedPrograms(ProgramSource source, Path folder) implements Pro
     private void pack(List<String> paths, BiConsumer<String, Path> copy, Path target) throws IOException {
         try (UnfinishedFile program = UnfinishedFile.in(folder);
                 OutputStream out = Files.newOutputStream(target);
-                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(out))) {
+                TarOutputStream tar = new TarOutputStream(new GZIPOutputStream(out))) {
             for (String path : paths) {
                 copy.accept(path, program.path());
-                TarArchiveEntry entry = new TarArchiveEntry(path.substring(1));
+                TarEntry entry = new TarEntry(path.substring(1));
                 entry.setMode(EXECUTABLE);
                 entry.setSize(Files.size(program.path()));
-                tar.putArchiveEntry(entry);
+                tar.putNextEntry(entry);
                 Files.copy(program.path(), tar);
-                tar.closeArchiveEntry();
+                tar.closeEntry();
             }
         }
     }

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.tools.tar.TarEntry;
+import org.apache.tools.tar.TarInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the set-up of droplets with the recipe of the machine image. */
@@ -60,8 +60,8 @@ class SameMachineTest {
                     .forEach(file -> expected.put(rootfs.relativize(file).toString(), Files.isExecutable(file)));
         }
         Map<String, Boolean> carried = new TreeMap<>();
-        try (var tar = new TarArchiveInputStream(new ByteArrayInputStream(MachineSetUp.resource("rootfs.tar")))) {
-            for (TarArchiveEntry entry = tar.getNextTarEntry(); entry != null; entry = tar.getNextTarEntry()) {
+        try (var tar = new TarInputStream(new ByteArrayInputStream(MachineSetUp.resource("rootfs.tar")))) {
+            for (TarEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.isFile()) {
                     carried.put(entry.getName(), (entry.getMode() & 0111) != 0);
                     assertThat(entry.getLongUserId()).isZero();
