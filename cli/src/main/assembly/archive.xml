@@ -37,6 +37,9 @@
                 <include>examples/*.yaml</include>
                 <include>examples/*.hcl</include>
                 <include>examples/ci/**</include>
+                <include>examples/gradle/*.gradle</include>
+                <include>examples/gradle/*.hcl</include>
+                <include>examples/gradle/src/**</include>
                 <include>examples/own-job-test/pom.xml</include>
                 <include>examples/own-job-test/*.hcl</include>
                 <include>examples/own-job-test/src/**</include>

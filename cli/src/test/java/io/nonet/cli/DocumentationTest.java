@@ -73,7 +73,8 @@ class DocumentationTest {
     /** The example project runs them. */
     @ParameterizedTest
     @CsvSource({
-        "README.md, own-job-test, shop/ElectionTest",
+        "README.md, own-job-test, shop/LeaderTest",
+        "docs/junit.md, own-job-test, shop/ElectionTest",
         "docs/library.md, own-job-test, shop/ShopTest",
         "docs/library.md, spring-service, orders/HeartbeatTest",
         "docs/library.md, spring-service, orders/OrdersIT"
@@ -190,5 +191,13 @@ class DocumentationTest {
                 .map(option -> option.group(1))
                 .filter(option -> found.getCommandSpec().findOption(option) == null)
                 .toList();
+    }
+
+    @Test
+    void theBlockForGradleIsThatOfTheTestedExample() throws IOException {
+        String build = Files.readString(Path.of("../examples/gradle/build.gradle"));
+
+        assertThat(Files.readString(Path.of("../docs/library.md")))
+                .contains(build.substring(build.indexOf("tasks.withType")));
     }
 }
