@@ -63,6 +63,7 @@ class ClusterTestsTest {
                 "examples/own-job-test",
                 "examples/class-paths",
                 "examples/spring-service",
+                "examples/gradle-check",
                 "-"));
         classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
 

@@ -70,7 +70,7 @@ final class ClassPath {
             ClassLoader loader = ClassPath.class.getClassLoader();
             try {
                 requireVersions(loader);
-                useBouncyCastle();
+                requireOneBouncyCastle(loader);
                 warnOfHiddenOkHttp(loader);
             } catch (EnvironmentUnusableException e) {
                 problem = e;
@@ -84,8 +84,16 @@ final class ClassPath {
     }
 
     /** Its three artifacts call each other, and a launch would use them only after it has created machines. */
-    private static void useBouncyCastle() {
-        var unused = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
+    private static void requireOneBouncyCastle(ClassLoader loader) {
+        try {
+            var unused = new SecretsIssuer(Topology.nineNodes(), Duration.ofHours(1), Clock.systemUTC());
+        } catch (LinkageError e) {
+            throw new EnvironmentUnusableException(
+                    "Nonet needs parts of Bouncy Castle that fit each other, but the tests have "
+                            + jarOf(loader, "org.bouncycastle.cert.X509CertificateHolder") + " and "
+                            + jarOf(loader, "org.bouncycastle.asn1.ASN1Object") + ".",
+                    "In your build, declare bcpkix-jdk18on and bcprov-jdk18on in one version.");
+        }
     }
 
     /** Connects or launches, which uses the other libraries. Throws a sentence in place of a linkage error. */
