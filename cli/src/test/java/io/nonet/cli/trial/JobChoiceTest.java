@@ -23,6 +23,8 @@ class JobChoiceTest {
               linked: {files: link.nomad}
             """;
 
+    private static final String OTHERS_EXCLUDED = "exclude: {files: [jobs, more, link.nomad], reason: Retired.}\n";
+
     private TestingCliRepository repository;
 
     @BeforeEach
@@ -40,7 +42,8 @@ class JobChoiceTest {
         repository.write("t.tpl", "edited before its entry");
         repository.write(
                 "nonet.yaml",
-                "jobs: {t: {files: [t.tpl, link.nomad], render: 'false', accept: {finding: render-failed, reason: So.}}}");
+                OTHERS_EXCLUDED
+                        + "jobs: {t: {files: [t.tpl, link.nomad], render: 'false', accept: {finding: render-failed, reason: So.}}}");
         assertThat(repository.run("try")).isEqualTo(ExitCode.OK);
         repository.commit();
 
@@ -76,7 +79,8 @@ class JobChoiceTest {
     void aChangedTemplateThatIsNotRenderedIsNotGreen(String depth) {
         repository.write(
                 "nonet.yaml",
-                "jobs: {t: {files: t.tpl, render: 'false', accept: {finding: render-failed, reason: So.}}}");
+                OTHERS_EXCLUDED
+                        + "jobs: {t: {files: t.tpl, render: 'false', accept: {finding: render-failed, reason: So.}}}");
         repository.commit();
         assertThat(repository.run("try", depth)).isEqualTo(ExitCode.OK);
 

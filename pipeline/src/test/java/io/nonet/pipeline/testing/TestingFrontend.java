@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Enough to read jobs, but not to try them. */
-final class TestingFrontend implements Frontend {
+public final class TestingFrontend implements Frontend {
     @Override
     public boolean isVerbose() {
         return false;

@@ -107,6 +107,7 @@ record JobFindings(
         String result =
                 switch (type) {
                     case UNSUPPORTED -> "unsupported";
+                    case CHANGE_NOT_CHECKED -> "not checked";
                     case RENDER_FAILED -> "not rendered";
                     default -> "cannot run";
                 };

@@ -8,6 +8,7 @@ import io.nonet.pipeline.internal.host.Host;
 import io.nonet.pipeline.internal.repository.ChangedJobs;
 import io.nonet.pipeline.internal.repository.Changes;
 import io.nonet.pipeline.internal.repository.DeclaredSecrets;
+import io.nonet.pipeline.internal.repository.DroppedJobs;
 import io.nonet.pipeline.internal.repository.JobEntry;
 import io.nonet.pipeline.internal.repository.JobsFile;
 import io.nonet.pipeline.internal.repository.Shard;
@@ -16,6 +17,7 @@ import io.nonet.trial.internal.round.Phrases;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,6 +47,11 @@ public record JobFilter(
                 .or(() -> Changes.uncommitted(file.folder()))
                 .map(changes -> new ChangedJobs(file, changes));
         changed.ifPresent(ChangedJobs::refuseNewEmptyPatterns);
+        Map<JobEntry, String> dropped = changed.isPresent() && names.isEmpty()
+                ? DroppedJobs.of(file, changed.get().changes(), revision.isPresent())
+                : Map.of();
+        List<Path> droppedFiles =
+                dropped.keySet().stream().flatMap(job -> job.files().stream()).toList();
         if (changed.isPresent() && names.isEmpty()) {
             file.emptyPatterns()
                     .forEach(pattern -> notes.add("No job file matches " + pattern.text()
@@ -64,7 +71,11 @@ public record JobFilter(
             jobs = left;
         }
         if (revision.isPresent()) {
-            List<JobEntry> unlisted = names.isEmpty() ? changed.orElseThrow().unlisted() : List.of();
+            List<JobEntry> unlisted = names.isEmpty()
+                    ? changed.orElseThrow().unlisted().stream()
+                            .filter(job -> !droppedFiles.containsAll(job.files()))
+                            .toList()
+                    : List.of();
             int all = jobs.size() + unlisted.size();
             jobs = Stream.concat(
                             changed.orElseThrow().among(jobs).stream(),
@@ -80,6 +91,7 @@ public record JobFilter(
             notes.addAll(changed.orElseThrow().notes());
         } else if (names.isEmpty()) {
             List<String> unlisted = file.unlisted().stream()
+                    .filter(path -> !droppedFiles.contains(path))
                     .map(path -> host.shown(path.toString()))
                     .toList();
             if (!unlisted.isEmpty()) {
@@ -99,7 +111,9 @@ public record JobFilter(
                 file,
                 topology,
                 given,
-                jobs,
+                // Each shard reports these.
+                Stream.concat(jobs.stream(), dropped.keySet().stream()).toList(),
+                dropped,
                 changed,
                 revision.isPresent(),
                 Hidden.of(DeclaredSecrets.of(file, host.environment())),

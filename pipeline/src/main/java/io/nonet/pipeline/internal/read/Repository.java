@@ -47,6 +47,7 @@ import java.util.stream.Stream;
  * @param host in the folder of that file
  * @param topology that of the command line, which has read the file
  * @param given the settings of the command line
+ * @param dropped those of the jobs that the file has lost, each with the text of its finding
  * @param changed by {@code --changed}, else by what is not committed; empty outside of Git
  * @param isGate whether {@code --changed} was given, so that each change must be checked
  * @param secrets the texts that all jobs hide
@@ -60,6 +61,7 @@ public record Repository(
         TopologyChoice topology,
         Settings given,
         List<JobEntry> jobs,
+        Map<JobEntry, String> dropped,
         Optional<ChangedJobs> changed,
         boolean isGate,
         Hidden<List<String>> secrets,
@@ -69,6 +71,7 @@ public record Repository(
         implements JobList {
     public Repository {
         jobs = List.copyOf(jobs);
+        dropped = Map.copyOf(dropped);
         notes = List.copyOf(notes);
     }
 
@@ -113,6 +116,10 @@ public record Repository(
 
     @Override
     public ReadJob read(JobEntry entry, OldFiles git) {
+        String whyDropped = dropped.get(entry);
+        if (whyDropped != null) {
+            throw new Refusal(FindingType.CHANGE_NOT_CHECKED, whyDropped);
+        }
         try {
             return readOrThrow(entry, git);
         } catch (Refusal e) {
@@ -132,6 +139,7 @@ public record Repository(
     public boolean passesOver(JobEntry entry) {
         return entry.render().isPresent()
                 && !renders
+                && !dropped.containsKey(entry)
                 && entry.files().stream().allMatch(path -> lack(path).isEmpty());
     }
 

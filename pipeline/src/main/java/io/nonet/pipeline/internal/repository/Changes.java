@@ -27,6 +27,8 @@ public final class Changes {
     private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)");
     private static final Pattern NO_SETTING = Pattern.compile("[+-]\\s*(#.*|//.*)?\\s*");
 
+    private static final int MOST_COMMITS = 5000;
+
     private final Git git;
     private final String base;
     private final Set<Path> files = new LinkedHashSet<>();
@@ -62,15 +64,70 @@ public final class Changes {
             throw new JobFileException("--changed: Git cannot list the changed files: " + names.complaint());
         }
         for (String name : names.output().split("\0", -1)) {
-            try {
-                if (!name.isEmpty()) {
-                    paths.add(git.folder().resolve(name));
-                }
-            } catch (InvalidPathException expected) {
-                // This computer's locale cannot spell it, so no job can name it.
-            }
+            path(name).ifPresent(paths::add);
         }
         return paths;
+    }
+
+    private Optional<Path> path(String name) {
+        try {
+            return name.isEmpty() ? Optional.empty() : Optional.of(git.folder().resolve(name));
+        } catch (InvalidPathException e) {
+            // This computer's locale cannot spell it, so no job can name it.
+            return Optional.empty();
+        }
+    }
+
+    /** These changes, and then the commits before them, the newest first. A merged branch counts as one. */
+    List<Commit> history() {
+        Answer log = git.run(
+                "-c",
+                "log.showRoot=false",
+                "-c",
+                "log.diffMerges=first-parent",
+                "log",
+                "--first-parent",
+                "-m",
+                "--max-count=" + MOST_COMMITS,
+                "--no-renames",
+                "--no-show-signature",
+                "--name-status",
+                "--format=%x00%H",
+                "-z",
+                base,
+                "--");
+        if (!log.hasSucceeded()) {
+            throw new JobFileException("Git cannot list the commits: " + log.complaint());
+        }
+        List<Commit> commits = new ArrayList<>(List.of(new Commit(git, base, files, added)));
+        for (String commit : log.output().split("\0\0", -1)) {
+            // Its hash, and then a status and a path for each file.
+            String[] words = commit.replaceFirst("^\0", "").split("\0", -1);
+            Set<Path> touched = new HashSet<>();
+            Set<Path> created = new HashSet<>();
+            for (int i = 2; i < words.length; i += 2) {
+                path(words[i]).ifPresent(touched::add);
+                if (words[i - 1].endsWith("A")) {
+                    path(words[i]).ifPresent(created::add);
+                }
+            }
+            commits.add(new Commit(git, words[0] + "^", touched, created));
+        }
+        return commits;
+    }
+
+    /** The files that a sparse checkout leaves out, and the submodules that were not fetched. */
+    List<Path> notCheckedOut() {
+        List<Path> absent = new ArrayList<>();
+        for (String entry : git.run("ls-files", "-t", "--stage", "-z").output().split("\0", -1)) {
+            boolean isSubmodule = entry.startsWith("160000", 2);
+            if (isSubmodule || entry.startsWith("S")) {
+                path(entry.substring(entry.indexOf('\t') + 1))
+                        .filter(file -> !Files.exists(isSubmodule ? file.resolve(".git") : file))
+                        .ifPresent(absent::add);
+            }
+        }
+        return absent;
     }
 
     /** The root of the Git repository that a folder is in; the folder itself if there is none. */

@@ -6,6 +6,7 @@ import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A file, a folder with all that is below it, or a pattern of files. One star stays within a name, and two also match folders. */
@@ -43,6 +44,14 @@ final class FilePattern {
     /** @param file absolute */
     boolean matches(Path file) {
         return file.startsWith(start) && rest.stream().anyMatch(glob -> glob.matches(start.relativize(file)));
+    }
+
+    /** Whether it matches a file that a search does not pass over. */
+    boolean finds(Path file) {
+        return matches(file)
+                && IntStream.range(start.getNameCount(), file.getNameCount())
+                        .mapToObj(file::getName)
+                        .noneMatch(JobSearch::passesOver);
     }
 
     /** The job files that it matches. */

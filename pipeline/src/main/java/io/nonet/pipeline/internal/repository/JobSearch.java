@@ -64,7 +64,7 @@ public final class JobSearch {
         try (Stream<Path> entries = Files.list(folder)) {
             List<Path> files = new ArrayList<>();
             for (Path entry : entries.map(Path::normalize).sorted().toList()) {
-                if (name(entry).startsWith(".") || name(entry).matches("runs|node_modules")) {
+                if (passesOver(entry)) {
                     continue;
                 }
                 if (depth > 1 && Files.isDirectory(entry) && !Files.isSymbolicLink(entry) && Files.isReadable(entry)) {
@@ -77,6 +77,15 @@ public final class JobSearch {
         } catch (IOException e) {
             throw new WrongFileException("Cannot read the folder " + folder + ": " + FileErrors.reason(e), e);
         }
+    }
+
+    static boolean passesOver(Path entry) {
+        return name(entry).startsWith(".") || name(entry).matches("runs|node_modules");
+    }
+
+    /** Whether a file is a job, even if it is named like a text or a copy. */
+    static boolean isJobUnderAnyName(Path file) {
+        return isJobFile(file, true) || looksLikeJob("", Sources.text(file, READ_OF_OTHERS));
     }
 
     private static String name(Path file) {

@@ -77,7 +77,7 @@ class RemovedFilesTest {
     @Test
     void aMistypedPathStays() {
         repository.write("nonet.yaml", JOBS.replace("a.nomad", "aa.nomad"));
-        assertThat(repository.namesChangedSince("HEAD")).containsExactly("a");
+        assertThat(repository.namesChangedSince("HEAD")).containsExactly("a", "./a.nomad");
 
         repository.commit();
         assertThat(repository.all().jobs()).map(JobEntry::name).contains("a");
