@@ -73,6 +73,7 @@ class GateIT {
             other-key     | app.conf  | app/given        | web/settings                | regression
             key-typo      | app.conf  | app/absent       | app/absnet                  | regression
             port-typo     | job.nomad | PORT_http        | PORT_htp                    | regression
+            new-port      | app.conf  | end              | {{ env "NOMAD_IP_admin" }}  | regression
             driver-typo   | job.nomad | docker           | dokcer                      | cannot-run
             option        | job.nomad | ports            | publish                     | cannot-run
             template      | app.conf  | end              | {{ end }}                   | cannot-run
@@ -160,6 +161,79 @@ class GateIT {
         assertThat(found.get("typo")).startsWith("failed").contains("comand", "\"line\":5");
         assertThat(found.get("needy")).startsWith("failed").contains("versions: {nomad: 1.11");
         assertThat(found.get("standing-in")).startsWith("passed").contains("versions: {nomad: 1.11");
+    }
+
+    @Test
+    void checksTheSettingsThatItLeavesOut() throws Exception {
+        // Lines of a group, lines of its task, and words of the only finding. A semicolon is a line break.
+        List<String[]> cases = """
+            | action "a" {;command = file("${var.name}.sh");} |
+            | action "a" {;command = file("${var.name}.bash");} | db.bash
+            | action "a" {;command = try(file("none"), "a");} |
+            | action "a" {;command = lowre("A");} | lowre
+            | action "a" {;command = <<E;echo ${NOMAD_PORT_http} ${LEVEL} {{ a }};E;} |
+            | dynamic "action" {;for_each = ["a"];labels = [action.value];content {;command = "${action.key} ${NOMAD_PORT_www}";};} | "www"
+            | identity {;name = "a";change_mode = "signal";change_signal = "SIGHPU";} | SIGHPU
+            secret "db" {;provider = "nomad";path = "a";} | env { A = "${secret.db.a}" } |
+            secret "db" {;provider = "nomad";path = "a";} | env { A = "${secret.bd.a}" } | secret.bd
+            | secret "db" {;provider = "vault";path = "a";} | no block vault
+            | env { A = "$${secret.db.a}" } |
+            | dynamic "secret" {;for_each = [var.name];iterator = it;labels = [it.value];content {;provider = "nomad";path = "a";};};env { A = "${secret.db.a}" } |
+            service {;connect {;sidecar_service {;proxy {;transparent_proxy { exclude_inbound_ports = [80, var.name] };};};};} | | "db"
+            service {;connect {;sidecar_service {};sidecar_task {;volume_mount { volume = "certs" };};};} | | "certs"
+            """.lines()
+                .map(line -> line.replace(';', '\n').split(" *\\| *", -1))
+                .toList();
+        for (int i = 0; i < cases.size(); i++) {
+            write(i + ".nomad", jobWith(cases.get(i)[0], cases.get(i)[1]));
+        }
+        write("db.sh", "true");
+        write("nonet.yaml", "jobs: {all: {each: ., stand-ins: true}}");
+
+        JsonNode jobs = new ObjectMapper()
+                .readTree(failing("try", "--dry-run", "--json").toFile())
+                .path("jobs");
+
+        assertThat(jobs).hasSameSizeAs(cases).allSatisfy(job -> {
+            String words = cases.get(job.path("name").asInt())[2];
+            assertThat(job.path("findings").findValuesAsText("text"))
+                    .hasSize(words.isEmpty() ? 0 : 1)
+                    .allMatch(text -> text.contains(words));
+        });
+    }
+
+    @Test
+    void aVolumeForOneWriterIsNotDroppedIfACanaryNeedsIt() throws Exception {
+        String volume =
+                "volume \"a\" {\ntype = \"host\"\nsource = \"a\"\naccess_mode = \"single-node-single-writer\"\n}\n";
+        write("single.nomad", jobWith(volume, ""));
+        write("canary.nomad", jobWith(volume + "update { canary = 1 }", ""));
+        write("shared.nomad", jobWith(volume.replace("single-writer", "multi-writer") + "count = 2", ""));
+        write("nonet.yaml", "jobs: {all: {each: .}}");
+
+        assertThat(openFindings(failing("try", "--dry-run", "--json")))
+                .singleElement()
+                .asString()
+                .contains("single-writer", "canary");
+    }
+
+    private static String jobWith(String inGroup, String inTask) {
+        return """
+            variable "name" { default = "db" }
+            job "web" {
+              group "web" {
+                network {
+                  port "http" {}
+                }
+                %s
+                task "web" {
+                  driver = "exec"
+                  config { command = "true" }
+                  %s
+                }
+              }
+            }
+            """.formatted(inGroup, inTask);
     }
 
     @Test

@@ -70,7 +70,7 @@ class VersionsPageTest {
                 .filter(row -> row.name().equals(setting.name()))
                 .findFirst()
                 .map(row -> switch (row.treatment()) {
-                    case OMIT -> "";
+                    case OMIT, CAVEAT -> "";
                     case TRANSLATE -> " (translated)";
                     case NEED -> " (needs it)";
                 })

@@ -6,6 +6,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.jobs.internal.edit.NewerSyntax;
 import io.nonet.jobs.internal.mistakes.FileMistakes;
 import io.nonet.jobs.internal.mistakes.LaterChanges;
+import io.nonet.jobs.internal.mistakes.References;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
@@ -87,6 +88,8 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         List<String> madeUp = new ArrayList<>();
         List<String> notChecked = new ArrayList<>();
         String hcl = file.hcl();
+        // The same with its newer settings.
+        String whole = hcl;
         Reading reading = file.reading();
         while (true) {
             JobSpec spec;
@@ -109,13 +112,14 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
                         .filter(name -> !unset.contains(name))
                         .toList();
                 String filled = VariablePlaceholders.fill(hcl, more);
+                whole = VariablePlaceholders.fill(whole, more);
                 if (file.needs().standIns()) {
                     for (String path : JobFolder.missingIn(error)) {
                         madeUp.add(MadeUp.file(path));
                         notChecked.add(
                                 "the file " + path + ", which was made up. Without it Nomad cannot parse the job");
-                        filled = filled.replaceAll(
-                                "\\bfile\\(\\s*\"(?:\\./)?" + Pattern.quote(path) + "\"\\s*\\)", "\"# placeholder\"");
+                        filled = withMadeUpFile(filled, path);
+                        whole = withMadeUpFile(whole, path);
                     }
                 }
                 if (filled.equals(hcl)) {
@@ -133,6 +137,18 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
             }
             String older = rewrite == Rewrite.ALWAYS ? rewritten(file, hcl, newer) : hcl;
             if (older.equals(hcl)) {
+                JobSpec original = newer.isEmpty() || reading.isHcl1() || reading.isOldVersion()
+                        ? spec
+                        : NewerJob.withLeftOutValues(file.withText(whole), unset, parser);
+                notChecked.addAll(checkReferences(new AdaptedJob(file, original, Substitutes.NONE, unset)));
+                for (GroupBlock.Volume volume : NewerJob.contendedVolumes(original, file)) {
+                    notChecked.add(volume.origin()
+                            .locate("whether a canary or a second instance finds a place: volume " + volume.name()
+                                    + " admits one writer, which Nonet's static host volumes do not enforce"));
+                    if (!newer.isEmpty()) {
+                        newer.add(NewerJob.singleWriter(volume));
+                    }
+                }
                 JobSpec fitted = rewrite == Rewrite.ALWAYS
                         ? NewerJob.withoutNewerNeeds(spec, JobModel.of(spec, file.name(), file.hcl()), newer::add)
                         : spec;
@@ -144,6 +160,23 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
             }
             hcl = older;
         }
+    }
+
+    private static String withMadeUpFile(String hcl, String path) {
+        return hcl.replaceAll("\\bfile\\(\\s*\"(?:\\./)?" + Pattern.quote(path) + "\"\\s*\\)", "\"# placeholder\"");
+    }
+
+    /** Refuses a job with a name that leads nowhere. Returns the caveats about those that may do no harm. */
+    private static List<String> checkReferences(AdaptedJob job) {
+        if (!job.unset.isEmpty()
+                && job.file.hcl().matches("(?s).*\\bdynamic\\s+\"?(network|port|secret|volume)\\b.*")) {
+            return List.of("the names of its ports and secrets, which may depend on a variable without a value");
+        }
+        References references = new References(job.spec, job.file.hcl());
+        if (!references.mistakes().isEmpty() && !job.file.reading().isOldVersion()) {
+            throw job.refusal(references.mistakes()).without(GivenValues.redaction(job.file));
+        }
+        return references.caveats();
     }
 
     private static String rewritten(JobFile file, String hcl, List<NewerSyntax.Use> uses) {

@@ -1,8 +1,12 @@
 package io.nonet.scenarios.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.edit.LeftOutValues;
+import io.nonet.jobs.internal.edit.NewerSetting;
 import io.nonet.jobs.internal.edit.NewerSetting.Treatment;
 import io.nonet.jobs.internal.edit.NewerSyntax.Use;
+import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.Origin;
@@ -12,6 +16,7 @@ import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.template.TemplateData;
 import io.nonet.jobs.internal.template.TemplateSyntax;
+import io.nonet.junit.Story;
 import io.nonet.topology.VersionFacts;
 import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
@@ -21,15 +26,74 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Says what the default version of Nomad has got of a job that was written for a newer one. */
 final class NewerJob {
+    private static final String SINGLE_WRITER = "single-node-single-writer";
+
     private NewerJob() {}
 
     /** Whether Nomad has understood the syntax of a file, and refuses a name in it. */
     static boolean mayExplain(String error) {
         return error.matches("(?s).*(Unsupported (argument|block type)|Duplicate identity block).*");
+    }
+
+    /**
+     * The job with its {@link LeftOutValues}.
+     *
+     * @throws JobFileException if Nomad cannot evaluate one, as when it reads a file that does not exist
+     */
+    static JobSpec withLeftOutValues(JobFile file, List<String> unset, Function<JobFile, JobSpec> parser) {
+        LeftOutValues values = new LeftOutValues(file.hcl(), unset);
+        try {
+            return parser.apply(file.withText(values.text()));
+        } catch (JobFileException e) {
+            throw new JobFileException(
+                    values.withOriginalLines(Story.reason(e), file.name())
+                            .replaceAll(".*(-hcl1|Unsuitable value: value must be known).*\\n?", "")
+                            .strip(),
+                    e);
+        }
+    }
+
+    /** The host volumes that admit one writer, of which the job may ask more: {@code hostVolumeIsAvailable} in Nomad's scheduler. */
+    static List<GroupBlock.Volume> contendedVolumes(JobSpec spec, JobFile file) {
+        JobModel job = JobModel.of(spec, file.name(), file.hcl());
+        JsonNode json = spec.json();
+        List<GroupBlock.Volume> found = new ArrayList<>();
+        for (GroupBlock group : job.groups()) {
+            for (GroupBlock.Volume volume : group.volumes()) {
+                boolean isExclusive = !volume.isCsi()
+                        && !volume.isPerAllocation()
+                        && json.at(volume.origin().pointer())
+                                .path("AccessMode")
+                                .asText()
+                                .equals(SINGLE_WRITER);
+                if (isExclusive && writers(job, volume.source()) > (volume.isReadOnly() ? 0 : 1)) {
+                    found.add(volume);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static int writers(JobModel job, String source) {
+        return job.groups().stream()
+                .filter(group -> group.volumes().stream()
+                        .anyMatch(volume -> volume.source().equals(source) && !volume.isReadOnly()))
+                .mapToInt(group -> group.count()
+                        + (job.isEverywhere() ? 0 : group.update().canary().orElse(0)))
+                .sum();
+    }
+
+    static Use singleWriter(GroupBlock.Volume volume) {
+        return new Use(
+                Treatment.NEED,
+                "access_mode = \"" + SINGLE_WRITER + "\" with a canary or a second instance",
+                volume.origin().line(),
+                NewerSetting.at("volume.access_mode").orElseThrow().versions());
     }
 
     /** Without the templates that call newer functions, and the constraints on a newer version. No stand-in could start with them. */
@@ -87,7 +151,10 @@ final class NewerJob {
                         use.words(),
                         "line " + use.line() + ": " + use.words() + " needs Nomad "
                                 + NeededVersion.inWords(use.versions()) + ". " + MadeUp.versionChoice(version)));
-        return new Substitutes(false, madeUp, List.copyOf(needs.values()));
+        List<String> notChecked = new ArrayList<>(needs.values());
+        words(uses, use -> use.treatment() == Treatment.CAVEAT)
+                .forEach(setting -> notChecked.add("the effect of " + setting + ", which was left out"));
+        return new Substitutes(false, madeUp, notChecked);
     }
 
     /** Each setting once, with its lines. */

@@ -8,6 +8,7 @@ import io.nonet.topology.NearestWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -75,6 +76,7 @@ final class NewerKeys {
         } else if (!one.isBlock()) {
             checkVariables(one);
             checkValue(one, type);
+            checkCompanion(parent, one);
         } else if (one.isDynamic()) {
             one.attribute("for_each").ifPresent(this::checkVariables);
             checkKeys(one);
@@ -119,6 +121,33 @@ final class NewerKeys {
             }
         }
         missing.forEach(key -> wrong.accept(block, "the block " + block.kind() + " needs the key " + key));
+    }
+
+    /** Some settings need another beside them: {@code Validate} of Nomad's {@code WorkloadIdentity} and {@code VolumeRequest}. */
+    private void checkCompanion(Statement block, Statement one) {
+        String value = block.unquoted(one.name);
+        // Nomad does not validate the identity of a service.
+        boolean isOfService = block.outwards()
+                .map(Statement::kind)
+                .filter(kind -> kind.matches("service|.*task"))
+                .findFirst()
+                .equals(Optional.of("service"));
+        if (isOfService || !one.isLiteral() || value.matches("|null")) {
+            return;
+        }
+        if (one.name.equals("change_mode")
+                && value.equals("signal")
+                && block.unquoted("change_signal").isEmpty()) {
+            wrong.accept(one, "change_mode = \"signal\" needs the key change_signal");
+        } else if (one.name.equals("change_signal")
+                && block.unquoted("change_mode").matches("|noop|restart")) {
+            wrong.accept(one, "change_signal needs change_mode = \"signal\"");
+        } else if (one.name.equals("filepath") && block.unquoted("file").matches("|false")) {
+            wrong.accept(one, "filepath needs file = true");
+        } else if (value.equals("single-node-reader-only")
+                && block.unquoted("read_only").matches("|false")) {
+            wrong.accept(one, "this access_mode needs read_only = true");
+        }
     }
 
     private void checkValue(Statement one, String type) {

@@ -28,11 +28,11 @@ public record NewerSetting(String name, String path, String type, Treatment trea
             group.disconnect                                           | translate              | block
             group.prevent_reschedule_on_lost                           | need unless false      | flag
             group.max_run_duration                                     | need                   | duration
-            consul.cluster                                             | omit                   | text
-            consul.partition                                           | omit                   | text
+            consul.cluster                                             | caveat unless "default" | text
+            consul.partition                                           | caveat unless "default" | text
             vault.role                                                 | translate              | text
-            vault.cluster                                              | omit                   | text
-            vault.allow_token_expiration                               | omit                   | flag
+            vault.cluster                                              | caveat unless "default" | text
+            vault.allow_token_expiration                               | caveat unless false    | flag
             several identity blocks -> task.identity                   | omit                   | blocks
             service.identity                                           | omit                   | block
             sidecar_task.identity                                      | omit                   | blocks
@@ -44,48 +44,48 @@ public record NewerSetting(String name, String path, String type, Treatment trea
             identity.service_name                                      | omit                   | text
             identity.extra_claims                                      | omit                   | list
             identity.filepath                                          | need                   | text
-            resources.numa                                             | omit                   | block
+            resources.numa                                             | caveat                 | block
             numa.devices                                               | omit                   | list
-            resources.secrets                                          | omit                   | number
+            resources.secrets                                          | caveat                 | number
             memory_max = -1 -> resources.memory_max                    | need                   | number
-            network.cni                                                | omit                   | block
+            network.cni                                                | caveat                 | block
             port.ignore_collision                                      | need unless false      | flag
-            service.cluster                                            | omit                   | text
-            service.weights                                            | omit                   | block
+            service.cluster                                            | caveat unless "default" | text
+            service.weights                                            | caveat                 | block
             service.kind                                               | need unless ""         | =|(api|ingress|mesh|terminating)-gateway
             address_mode = "alloc_ipv6" -> service.address_mode        | need                   | text
             address_mode = "alloc_ipv6" -> check.address_mode          | need                   | text
-            check.failures_before_warning                              | omit                   | number
+            check.failures_before_warning                              | caveat unless 0        | number
             check.notes                                                | omit                   | text
             tls_skip_verify in a Nomad check -> check.tls_skip_verify  | need                   | flag
             proxy.transparent_proxy                                    | need                   | block
             upstreams.destination_partition                            | need unless "default"  | text
             sidecar_task.volume_mount                                  | need                   | blocks
-            service.max_connections -> route.max_connections           | omit                   | number
-            service.max_pending_requests -> route.max_pending_requests | omit                   | number
-            service.max_concurrent_requests -> route.max_concurrent_requests | omit                   | number
+            service.max_connections -> route.max_connections           | caveat unless 0        | number
+            service.max_pending_requests -> route.max_pending_requests | caveat unless 0        | number
+            service.max_concurrent_requests -> route.max_concurrent_requests | caveat unless 0        | number
             service.request_headers -> route.request_headers           | need                   | block
             service.response_headers -> route.response_headers         | need                   | block
             service.tls -> route.tls                                   | need                   | block
             tls.sds                                                    | need                   | block
             volume.sticky                                              | need unless false      | flag
             access_mode in a host volume -> volume.access_mode         | omit                   | =single-node-(reader-only|(single-|multi-)?writer)
-            attachment_mode in a host volume -> volume.attachment_mode | omit                   | =file-system|block-device
+            attachment_mode in a host volume -> volume.attachment_mode | caveat unless "file-system" | =file-system|block-device
             volume_mount.selinux_label                                 | omit                   | =|z|Z
             artifact.insecure                                          | need unless false      | flag
             artifact.chown                                             | need unless false      | flag
             template.once                                              | translate unless false | flag
             change_script.run_on_first_render                          | need unless false      | flag
             docker.container_exists_attempts                           | omit                   | number
-            docker.oom_score_adj                                       | omit                   | number
+            docker.oom_score_adj                                       | caveat unless 0        | number
             docker.cgroupns                                            | need                   | =|host|private
             exec.work_dir                                              | need                   | text
             java.work_dir                                              | need                   | text
             raw_exec.work_dir                                          | need                   | text
-            raw_exec.oom_score_adj                                     | omit                   | number
-            raw_exec.denied_envvars                                    | omit                   | list
-            raw_exec.cgroup_v1_override                                | omit                   | any
-            raw_exec.cgroup_v2_override                                | omit                   | text
+            raw_exec.oom_score_adj                                     | caveat unless 0        | number
+            raw_exec.denied_envvars                                    | caveat                 | list
+            raw_exec.cgroup_v1_override                                | caveat                 | any
+            raw_exec.cgroup_v2_override                                | caveat                 | text
             qemu.emulator                                              | need                   | text
             qemu.machine_type                                          | need                   | text
             """.lines().map(NewerSetting::row).toList();
@@ -93,6 +93,8 @@ public record NewerSetting(String name, String path, String type, Treatment trea
     public enum Treatment {
         /** It has no effect on a trial. */
         OMIT,
+        /** The job runs without it, but may be placed or behave otherwise. The result says so. */
+        CAVEAT,
         /** An older setting means the same. */
         TRANSLATE,
         /** Only its version shows what it does. */
@@ -111,7 +113,7 @@ public record NewerSetting(String name, String path, String type, Treatment trea
                 treatment.length > 1 ? "null|" + treatment[1] : "null");
     }
 
-    static Optional<NewerSetting> at(String path) {
+    public static Optional<NewerSetting> at(String path) {
         return ALL.stream().filter(one -> one.path.equals(path)).findFirst();
     }
 

@@ -26,7 +26,7 @@ public final class NewerSyntax {
     public final List<String> mistakes = new ArrayList<>();
 
     private final String text;
-    private final Map<Statement, String> replacements = new TreeMap<>(Comparator.comparingInt(one -> one.start));
+    final Map<Statement, String> replacements = new TreeMap<>(Comparator.comparingInt(one -> one.start));
 
     /** A newer setting of the file. Its words also say what has taken its place. */
     public record Use(Treatment treatment, String words, int line, VersionRange versions) {}
@@ -104,12 +104,28 @@ public final class NewerSyntax {
                 one.isDynamic() ? leaveOut(Treatment.NEED, setting, one) : disconnect(setting, block, one);
             case "vault.role" -> role(setting, block, one);
             case "template.once" -> once(setting, block, one);
-            case "task.identity" ->
-                leaveOut(isReadByItsTask(one.content()) ? Treatment.NEED : Treatment.OMIT, setting, one);
+            case "task.identity" -> leaveOut(ofIdentity(one.content()), setting, one);
+            case "task.consul" ->
+                leaveOut(
+                        one.content().body.stream()
+                                        .allMatch(key ->
+                                                key.isBlock() || key.value().equals("\"default\""))
+                                ? Treatment.OMIT
+                                : Treatment.CAVEAT,
+                        setting,
+                        one);
             case "service.address_mode", "check.address_mode" ->
                 leaveOut(Treatment.NEED, setting, one) + "address_mode = \"alloc\"";
             default -> leaveOut(setting.treatment(), setting, one);
         };
+    }
+
+    /** Each renewal may restart or signal the task. */
+    private static Treatment ofIdentity(Statement identity) {
+        if (isReadByItsTask(identity)) {
+            return Treatment.NEED;
+        }
+        return identity.unquoted("change_mode").matches("|noop") ? Treatment.OMIT : Treatment.CAVEAT;
     }
 
     private static boolean isReadByItsTask(Statement identity) {

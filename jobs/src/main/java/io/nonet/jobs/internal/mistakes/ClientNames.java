@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Finds the names that only a client looks up, and none knows. Plugins add to most lists, so only a slip of a known name counts. */
 final class ClientNames {
     /** {@code SignalLookup} of consul-template on Unix, with the two that only older versions have. */
-    private static final List<String> SIGNALS = words("""
+    static final List<String> SIGNALS = words("""
         SIGNULL SIGABRT SIGALRM SIGBUS SIGCHLD SIGCONT SIGFPE SIGHUP SIGILL SIGINT SIGIO SIGIOT SIGKILL SIGPIPE SIGPROF SIGQUIT SIGSEGV
         SIGSTOP SIGSYS SIGTERM SIGTRAP SIGTSTP SIGTTIN SIGTTOU SIGURG SIGUSR1 SIGUSR2 SIGWINCH SIGXCPU SIGXFSZ""");
 

@@ -90,7 +90,7 @@ public final class FileMistakes {
                 JsonNode config = json.at(block.pointer());
                 Stream.concat(
                                 DriverOptions.of(task.driver()).mistakesIn(config, knowsAllNames).stream(),
-                                ports.in(task, config).stream())
+                                ports.in(task).stream())
                         .forEach(mistake -> found.add(block.locate(driver + mistake)));
             }
         }

@@ -11,38 +11,44 @@ import java.util.Optional;
  * @param scope empty for the one that follows from the working folder of this process
  * @param isHcl1 whether Nomad's old parser reads it
  * @param secrets more texts to hide: a job may have the secrets of others, from a file or from a command that renders it
+ * @param isOldVersion whether a change replaces it. Its wrong references do not count then, since the change may fix them
  */
 public record Reading(
         Optional<FileScope> scope,
         boolean isHcl1,
         Hidden<List<String>> secrets,
         OwnBuilds builds,
-        boolean isVersionChosen) {
+        boolean isVersionChosen,
+        boolean isOldVersion) {
     public static final Reading USUAL =
-            new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE, false);
+            new Reading(Optional.empty(), false, Hidden.of(List.of()), OwnBuilds.NONE, false, false);
 
     public FileScope scopeOf(Path jobFile) {
         return scope.orElseGet(() -> FileScope.of(jobFile, Path.of("")));
     }
 
     public Reading in(FileScope other) {
-        return new Reading(Optional.of(other), isHcl1, secrets, builds, isVersionChosen);
+        return new Reading(Optional.of(other), isHcl1, secrets, builds, isVersionChosen, isOldVersion);
     }
 
     public Reading asHcl1() {
-        return new Reading(scope, true, secrets, builds, isVersionChosen);
+        return new Reading(scope, true, secrets, builds, isVersionChosen, isOldVersion);
+    }
+
+    public Reading asOldVersion() {
+        return new Reading(scope, isHcl1, secrets, builds, isVersionChosen, true);
     }
 
     public Reading hiding(List<String> texts) {
-        return new Reading(scope, isHcl1, Hidden.of(texts), builds, isVersionChosen);
+        return new Reading(scope, isHcl1, Hidden.of(texts), builds, isVersionChosen, isOldVersion);
     }
 
     public Reading with(OwnBuilds other) {
-        return new Reading(scope, isHcl1, secrets, other, isVersionChosen);
+        return new Reading(scope, isHcl1, secrets, other, isVersionChosen, isOldVersion);
     }
 
     /** Says whether the user has chosen Nomad's version, even if that is the default one. */
     public Reading withVersionChosen(boolean isChosen) {
-        return new Reading(scope, isHcl1, secrets, builds, isChosen);
+        return new Reading(scope, isHcl1, secrets, builds, isChosen, isOldVersion);
     }
 }

@@ -36,7 +36,11 @@ class NewerSyntaxTest {
             task             | driver = "exec";config { work_dir = "/a" }                      | driver = "exec" config { }           | NEED
             task             | driver = "docker";config { work_dir = "/a" }                    | driver = "docker" config { work_dir = "/a" } |
             proxy            | transparent_proxy {}                                            |                                      | NEED
-            listener service | max_connections = 1                                             |                                      | OMIT
+            listener service | max_connections = 1                                             |                                      | CAVEAT
+            vault            | allow_token_expiration = true                                   |                                      | CAVEAT
+            vault            | allow_token_expiration = false                                  |                                      | OMIT
+            volume           | type = "host";attachment_mode = "block-device"                  | type = "host"                        | CAVEAT
+            task             | identity {;name = "a";change_mode = "restart";}                 |                                      | CAVEAT
             service          | max_connections = 1                                             | max_connections = 1                  |
             """;
 
@@ -66,6 +70,10 @@ class NewerSyntaxTest {
             task  | action "a" {}                                         | command
             task  | action { command = "a" }                              | name
             task  | action "a" {;command = "a";args = "-v";}              | args
+            task  | identity {;name = "a";change_mode = "signal";}        | change_signal
+            task  | identity { change_signal = "SIGHUP" }                 | change_mode
+            task  | identity { filepath = "local/a" }                     | file = true
+            volume | type = "host";access_mode = "single-node-reader-only" | read_only
             group | disconnect { lost_after = "1d" }                      | lost_after
             group | disconnect { reconcile = "keep_orignal" }             | reconcile
             group | disconnect { replace = flase }                        | replace
@@ -96,6 +104,11 @@ class NewerSyntaxTest {
                     .as("%s", text)
                     .hasSameSizeAs(text.toString().split("\n", -1));
             assertThat(new NewerSyntax(rewritten).rewritten()).as("%s", text).isEqualTo(rewritten);
+
+            LeftOutValues values = new LeftOutValues(text.toString(), i % 2 == 0 ? List.of("a") : List.of());
+            assertThat(values.withOriginalLines("a:" + values.text().split("\n", -1).length + ",1", "a"))
+                    .as("%s", text)
+                    .isEqualTo("a:" + rewritten.split("\n", -1).length + ",1");
         }
     }
 

@@ -42,8 +42,6 @@ class FileMistakesTest {
             podman   | 'image':'a','volume':['a:b']                                       | volume
             docker   | 'image':'a','ports':['htp']                                        | htp
             docker   | 'image':'a','ports':['8080']                                       | 8080
-            exec     | 'command':'a','args':['${NOMAD_PORT_www}']                         | www
-            exec     | 'command':'a','args':['${NOMAD_ADDR_my_api}','$${NOMAD_PORT_www}'] |
             """)
     void findsWhatADriverRefuses(String driver, String config, @Nullable String word) {
         assertNames(word, mistakes(NETWORK.formatted("") + task(driver, config), true));

@@ -1,6 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
-import io.nonet.jobs.internal.mistakes.PortLabels;
+import io.nonet.jobs.internal.mistakes.References;
 import io.nonet.jobs.internal.mistakes.Typos;
 import io.nonet.jobs.internal.outline.HclOutline;
 import io.nonet.jobs.internal.standin.MadeUp;
@@ -24,9 +24,9 @@ record Inputs(List<String> asked, List<String> lacking) {
         AdaptedJob withNothing = new AdaptedJob(
                 job.file().withNeeds(JobNeeds.NONE), job.spec(), Substitutes.NONE, List.of(), job.model());
         Map<String, Boolean> ports = new TreeMap<>();
-        job.model().groups().forEach(group -> new PortLabels(group)
-                .variables()
-                .forEach((name, exists) -> ports.put("the port of " + name + " in group " + group.name(), exists)));
+        new References(job.spec(), "")
+                .portVariables()
+                .forEach((name, exists) -> ports.put("the port of " + name, exists));
         return List.of(
                 madeUp(
                         job,

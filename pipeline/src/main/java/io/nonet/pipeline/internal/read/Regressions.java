@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.read;
 
+import io.nonet.jobs.internal.mistakes.References;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.outline.Reading;
@@ -50,9 +51,12 @@ public final class Regressions {
     }
 
     /** What is compared of a job. */
-    private record Version(boolean isHcl1, List<Inputs> inputs) {
+    private record Version(boolean isHcl1, List<Inputs> inputs, List<String> unsetPorts) {
         Version(AdaptedJob job) {
-            this(job.substitutes().madeUp().contains(MadeUp.HCL1), Inputs.of(job));
+            this(
+                    job.substitutes().madeUp().contains(MadeUp.HCL1),
+                    Inputs.of(job),
+                    References.withoutValue(job.substitutes().notChecked()));
         }
     }
 
@@ -91,6 +95,7 @@ public final class Regressions {
         List<String> found = new ArrayList<>(lostFiles(path, oldText.orElse(""), job));
         Version now = new Version(job);
         if (!now.isHcl1()
+                && now.unsetPorts().isEmpty()
                 && now.inputs().stream().allMatch(kind -> kind.lacking().isEmpty())) {
             return found;
         }
@@ -103,6 +108,16 @@ public final class Regressions {
         List<String> given = former.isEmpty() ? List.of() : givenByTerraform(path);
         for (int kind = 0; kind < former.size(); kind++) {
             found.addAll(now.inputs().get(kind).with(given).lostSince(former.get(kind)));
+        }
+        // Unlike a new key or secret, a port can only come from the file itself.
+        if (old.isPresent() || oldText.isEmpty()) {
+            for (String variable : now.unsetPorts()) {
+                String lack = "it lacks the port of " + variable;
+                if (old.stream().noneMatch(one -> one.unsetPorts().contains(variable))
+                        && found.stream().noneMatch(text -> text.startsWith(lack + " "))) {
+                    found.add(lack);
+                }
+            }
         }
         return found;
     }
@@ -163,7 +178,8 @@ public final class Regressions {
                     .map(one -> old.render()
                             .map(command -> render(command, folder, one))
                             .orElseGet(() -> JobFile.read(one)))
-                    .map(one -> JobSettings.apply(settings, one.withReading(reading.in(scope.in(tree)))))
+                    .map(one -> JobSettings.apply(
+                            settings, one.withReading(reading.in(scope.in(tree)).asOldVersion())))
                     .toList();
             return Optional.of(new Version(parser.apply(JobFile.together(files).get(0))));
         } catch (JobFileException | WrongFileException | WrongSettingException | Render.FailedException e) {
