@@ -61,7 +61,7 @@
 </header>
 <nav aria-label="Sections">
 @if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
-<a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif <a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
+<a href="#timeline">Timeline</a> <a href="#clients">Clients</a> <a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
 @if(!run.tried().isEmpty())
@@ -79,58 +79,6 @@
 </ol>
 @if(run.leftOut().failures() > 0)
 <p class="note">${run.leftOut().failures()} more are in run.json beside this page.</p>
-@endif
-</section>
-@endif
-<section id="proved" aria-labelledby="h-proved">
-<h2 id="h-proved">Checks that held</h2>
-@if(run.passedChecks().isEmpty())
-<p class="empty">None.</p>
-@endif
-<ul class="proved">
-@for(var check : Page.rows(run.passedChecks()))
-<li><span class="ok" aria-hidden="true">✓</span> <bdi>${Words.name(check.last())}</bdi>@if(check.held() > 1) <span class="times">× ${check.held()}</span>@endif</li>
-@endfor
-</ul>
-<p class="note">${Page.missingRows(run.passedChecks())}</p>
-@if(run.leftOut().results() > 0)
-<p class="note">This page leaves out ${run.leftOut().results()} checks, promises, figures, steps and phases. They are in run.json beside it.</p>
-@endif
-@if(!run.faults().isEmpty())
-<h3>Faults</h3>
-<ul class="faults">
-@for(var fault : Page.rows(run.faults()))
-<li><strong><bdi>${fault.kind()}</bdi></strong> <bdi class="targets">${String.join(", ", fault.targets())}</bdi>@if(!fault.proof().isBlank()) – <bdi>${fault.proof()}</bdi>@endif@if(!fault.missingStage().isEmpty()) <span class="missing">${fault.missingStage()}</span>@endif <span class="stages">${fault.stageTimes()}</span></li>
-@endfor
-</ul>
-<p class="note">${Page.missingRows(run.allFaults())}</p>
-@endif
-</section>
-@template.promises(promises = Page.rows(run.brokenPromisesFirst()))
-@if(!Page.missingRows(run.brokenPromisesFirst()).isEmpty())
-<p class="note">${Page.missingRows(run.brokenPromisesFirst())}</p>
-@endif
-@if(!run.measurements().isEmpty())
-<section id="budgets" aria-labelledby="h-budgets">
-<h2 id="h-budgets">Figures</h2>
-@if(!run.overLimitFirst().isEmpty())
-<div class="scroll"><table>
-<thead><tr><th scope="col">Figure</th><th scope="col" class="n">Measured</th><th scope="col" class="n">Limit</th><th scope="col" class="n">Used</th><th scope="col"><span class="hidden">Chart</span></th><th scope="col">How the limit is calculated</th></tr></thead>
-<tbody>
-@for(var figure : Page.rows(run.overLimitFirst()))
-<tr class="${figure.withinBound() ? "kept" : "broken"}"><th scope="row">${Words.name(figure.measured().name())}</th><td class="n">${Words.amount(figure.measured())}</td><td class="n">${Words.limit(figure.bound())}</td><td class="n">${figure.usedPercent()}@if(!figure.withinBound()) <strong>over</strong>@endif</td><td><svg class="meter" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="whole" width="100" height="8"/><rect class="value" width="${figure.valueMark()}" height="8"/><rect class="bound" x="${figure.boundMark()}" width="${BoundedMeasurement.MARK_WIDTH}" height="8"/></svg></td><td class="formula">${figure.bound().formula()}</td></tr>
-@endfor
-</tbody></table></div>
-<p class="note">${Page.missingRows(run.overLimitFirst())}</p>
-@endif
-@if(!run.otherMeasurements().isEmpty())
-<h3>Figures without a limit</h3>
-<dl class="facts">
-@for(var figure : Page.rows(run.otherMeasurements()))
-<div><dt>${Words.name(figure.name())}</dt><dd><bdi>${Words.amount(figure)}</bdi></dd></div>
-@endfor
-</dl>
-<p class="note">${Page.missingRows(run.otherMeasurements())}</p>
 @endif
 </section>
 @endif
@@ -195,6 +143,58 @@
 @endif
 @endif
 </section>
+<section id="proved" aria-labelledby="h-proved">
+<h2 id="h-proved">Checks that held</h2>
+@if(run.passedChecks().isEmpty())
+<p class="empty">None.</p>
+@endif
+<ul class="proved">
+@for(var check : Page.rows(run.passedChecks()))
+<li><span class="ok" aria-hidden="true">✓</span> <bdi>${Words.name(check.last())}</bdi>@if(check.held() > 1) <span class="times">× ${check.held()}</span>@endif</li>
+@endfor
+</ul>
+<p class="note">${Page.missingRows(run.passedChecks())}</p>
+@if(run.leftOut().results() > 0)
+<p class="note">This page leaves out ${run.leftOut().results()} checks, promises, figures, steps and phases. They are in run.json beside it.</p>
+@endif
+@if(!run.faults().isEmpty())
+<h3>Faults</h3>
+<ul class="faults">
+@for(var fault : Page.rows(run.faults()))
+<li><strong><bdi>${fault.kind()}</bdi></strong> <bdi class="targets">${String.join(", ", fault.targets())}</bdi>@if(!fault.proof().isBlank()) – <bdi>${fault.proof()}</bdi>@endif@if(!fault.missingStage().isEmpty()) <span class="missing">${fault.missingStage()}</span>@endif <span class="stages">${fault.stageTimes()}</span></li>
+@endfor
+</ul>
+<p class="note">${Page.missingRows(run.allFaults())}</p>
+@endif
+</section>
+@template.promises(promises = Page.rows(run.brokenPromisesFirst()))
+@if(!Page.missingRows(run.brokenPromisesFirst()).isEmpty())
+<p class="note">${Page.missingRows(run.brokenPromisesFirst())}</p>
+@endif
+@if(!run.measurements().isEmpty())
+<section id="budgets" aria-labelledby="h-budgets">
+<h2 id="h-budgets">Figures</h2>
+@if(!run.overLimitFirst().isEmpty())
+<div class="scroll"><table>
+<thead><tr><th scope="col">Figure</th><th scope="col" class="n">Measured</th><th scope="col" class="n">Limit</th><th scope="col" class="n">Used</th><th scope="col"><span class="hidden">Chart</span></th><th scope="col">How the limit is calculated</th></tr></thead>
+<tbody>
+@for(var figure : Page.rows(run.overLimitFirst()))
+<tr class="${figure.withinBound() ? "kept" : "broken"}"><th scope="row">${Words.name(figure.measured().name())}</th><td class="n">${Words.amount(figure.measured())}</td><td class="n">${Words.limit(figure.bound())}</td><td class="n">${figure.usedPercent()}@if(!figure.withinBound()) <strong>over</strong>@endif</td><td><svg class="meter" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="whole" width="100" height="8"/><rect class="value" width="${figure.valueMark()}" height="8"/><rect class="bound" x="${figure.boundMark()}" width="${BoundedMeasurement.MARK_WIDTH}" height="8"/></svg></td><td class="formula">${figure.bound().formula()}</td></tr>
+@endfor
+</tbody></table></div>
+<p class="note">${Page.missingRows(run.overLimitFirst())}</p>
+@endif
+@if(!run.otherMeasurements().isEmpty())
+<h3>Figures without a limit</h3>
+<dl class="facts">
+@for(var figure : Page.rows(run.otherMeasurements()))
+<div><dt>${Words.name(figure.name())}</dt><dd><bdi>${Words.amount(figure)}</bdi></dd></div>
+@endfor
+</dl>
+<p class="note">${Page.missingRows(run.otherMeasurements())}</p>
+@endif
+</section>
+@endif
 @if(!run.histories().isEmpty())
 <section id="histories" aria-labelledby="h-histories">
 <h2 id="h-histories">Histories</h2>

@@ -1,5 +1,9 @@
 package io.nonet.cli.test;
 
+import java.time.Duration;
+import io.nonet.reports.model.FaultReport;
+import io.nonet.observe.FaultStage;
+import io.nonet.reports.model.Words;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
 import io.nonet.observe.Observation;
@@ -35,10 +39,17 @@ public final class RunProgress implements ObservationListener {
     /** The lines of the steps that are under way, the latest last. */
     private final List<String> currentSteps = new ArrayList<>();
 
-    private volatile boolean silent;
+    /** The lines of a run that are only printed if it does not pass. */
+private final List<String> held = new ArrayList<>();
+
+private final boolean isVerbose;
+private volatile boolean silent;
 
     public RunProgress(Terminal terminal) {
-        this.terminal = terminal;
+        this(terminal, true); }
+
+/** @param isVerbose if false, a run that passes shows only its launch, its faults, its warnings and long waits */
+RunProgress(Terminal terminal, boolean isVerbose) { this.isVerbose = isVerbose; this.terminal = terminal;
     }
 
     /** Keeps the failures of runs out of the log, since this class prints them. */
@@ -74,7 +85,7 @@ public final class RunProgress implements ObservationListener {
                 int room = LIVE_WIDTH - until.length() - 2;
                 currentSteps.add(line.substring(0, Math.min(line.length(), room)) + until + " …");
                 draw("");
-            } else if (!until.isEmpty()) {
+            } else if (isVerbose && !until.isEmpty()) {
                 print(time + step.description() + until + " …");
             }
             return;
@@ -82,12 +93,33 @@ public final class RunProgress implements ObservationListener {
         if (observation instanceof Step step && !step.isWarning() && !currentSteps.isEmpty()) {
             currentSteps.remove(currentSteps.size() - 1);
         }
-        text(observation).ifPresent(text -> print(time + text));
+        text(observation).map(time::concat).ifPresent(isVerbose ? this::print : held::add);
+        if (isVerbose) {
+            return;
+        }
+        headline(seen).ifPresent(text -> print("  " + text));
+        if (observation instanceof RunFinished finished && finished.verdict() != Verdict.PASSED) {
+            held.forEach(this::print);
+        }
+    }
+
+    private static Optional<String> headline(TimedObservation<?> seen) {
+        Observation observation = seen.observation();
+        if (observation instanceof Fault fault && fault.stage() == FaultStage.INJECTED) {
+            return Optional.of("fault: " + FaultReport.inWords(fault));
+        }
+        if (observation instanceof Phase phase && phase.name().equals("ready")) {
+            return Optional.of("launched the cluster in " + HumanText.seconds(Duration.ofNanos(seen.nanos())));
+        }
+        if (observation instanceof Step step && step.isWarning()) {
+            return Optional.of("warning: " + step.description());
+        }
+        return observation instanceof JobTried || StepPrinter.signOfLife(observation).isPresent() ? text(observation) : Optional.empty();
     }
 
     /** Prints a line between two steps. */
     public synchronized void say(String line) {
-        currentSteps.clear();
+        currentSteps.clear(); held.clear();
         print(line);
     }
 
@@ -119,11 +151,11 @@ public final class RunProgress implements ObservationListener {
         }
         if (observation instanceof Fault fault) {
             String stage = fault.stage().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            return Optional.of("fault " + fault.kind() + " " + String.join(", ", fault.targets()) + ": " + stage);
+            return Optional.of("fault " + fault.id() + " " + stage + (fault.stage() == FaultStage.INJECTED ? ": " + FaultReport.inWords(fault) : ""));
         }
         if (observation instanceof Measurement measured) {
             return Optional.of(
-                    String.format(Locale.ROOT, "%s: %.3f %s", measured.name(), measured.value(), measured.unit()));
+                    measured.name() + ": " + Words.number(measured.value()) + " " + measured.unit());
         }
         if (observation instanceof JobTried tried) {
             String job =

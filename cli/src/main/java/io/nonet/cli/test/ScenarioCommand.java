@@ -197,6 +197,9 @@ public final class ScenarioCommand extends CliCommand {
                 description = "Run drills with their classic mistakes. Such a test passes if the damage shows.")
         private boolean mistake;
 
+@Option(names = "--verbose", description = "Print every step, check and measurement, also of tests that pass.")
+private boolean verbose;
+
         @Mixin
         private final KeyOptions fit = new KeyOptions(JobCluster.KEYS);
 
@@ -296,7 +299,7 @@ public final class ScenarioCommand extends CliCommand {
             if (cluster.isEmpty()) {
                 context.warnOfDroplets();
             }
-            return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags).run();
+            return new ScenarioRunner(context, chosen, repeat, cluster, topologies, tags, verbose).run();
         }
 
         private void checkProvider() {
@@ -331,7 +334,7 @@ public final class ScenarioCommand extends CliCommand {
                 Topology found = context.open(name).topology();
                 topologies.replaceAll((scenario, planned) -> found);
                 System.setProperty("nonet.cluster", name);
-                return new ScenarioRunner(context, chosen, repeat, Optional.empty(), topologies, tags).run();
+                return new ScenarioRunner(context, chosen, repeat, Optional.empty(), topologies, tags, verbose).run();
             });
         }
 

@@ -1,5 +1,6 @@
 package io.nonet.cli.test;
 
+import io.nonet.cli.command.Table;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -59,6 +60,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * @param cluster the existing cluster to run on; empty to launch new ones
  * @param topologies the clusters to launch, or the existing one, by the scenario's name; without one, a scenario has that of its annotation
  * @param tags for scenarios of which only some tests run: the JUnit tag of these tests, by the scenario's name
+ * @param isVerbose whether each step is printed, also of tests that pass
  */
 record ScenarioRunner(
         CliContext context,
@@ -66,7 +68,7 @@ record ScenarioRunner(
         int repeat,
         Optional<String> cluster,
         Map<String, Topology> topologies,
-        Map<String, String> tags) {
+        Map<String, String> tags, boolean isVerbose) {
     private static final int MOST_REPEATS = 2;
 
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
@@ -75,7 +77,8 @@ record ScenarioRunner(
         String names = scenarios.stream().map(ScenarioDescription::name).collect(joining(" "));
         try (CommandReport report = new CommandReport(context.host(), "nonet scenario run " + names)) {
             ScenarioOutcomes outcomes = execute(report::add);
-            outcomes.lines().forEach(terminal::print);
+            terminal.say("");
+outcomes.lines().forEach(terminal::print);
             report.write().ifPresent(page -> terminal.print("report: " + page));
             return outcomes.exitCode();
         }
@@ -87,7 +90,7 @@ record ScenarioRunner(
      * @param begun gets the folder of each run
      */
     ScenarioOutcomes execute(Consumer<Path> begun) {
-        ScenarioProgress progress = new ScenarioProgress(context.terminal(), context.clock(), begun);
+        ScenarioProgress progress = new ScenarioProgress(new RunProgress(context.terminal(), isVerbose), context.clock(), begun);
         return TestInterrupt.guard(context, cluster, progress.lines::silence, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
@@ -137,7 +140,7 @@ record ScenarioRunner(
             return;
         }
         for (Stalled test : List.copyOf(progress.stalled)) {
-            progress.say("Repeating " + test.outcome().test() + ", since the connection was interrupted.");
+            progress.say("Repeating a test, since the connection was interrupted.");
             progress.outcomes.set(
                     progress.outcomes.lastIndexOf(test.outcome()),
                     test.outcome().repeated());
@@ -182,11 +185,12 @@ record ScenarioRunner(
         private String scenario = "";
         private Instant started;
         private long seed;
+private CaseSummary summary = new CaseSummary();
         private Optional<Path> folder = Optional.empty();
 
-        ScenarioProgress(Terminal terminal, Clock clock, Consumer<Path> begun) {
+        ScenarioProgress(RunProgress lines, Clock clock, Consumer<Path> begun) {
             this.begun = begun;
-            this.lines = new RunProgress(terminal);
+            this.lines = lines;
             this.clock = clock;
             this.started = clock.instant();
         }
@@ -210,14 +214,15 @@ record ScenarioRunner(
                             .findFirst()
                             // Turns theLeaderIsKilled into "the leader is killed".
                             .orElseGet(() -> method.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
-            say(test.getSimpleName() + ": " + sentence + " (seed " + seed + ")");
-            return lines;
+            say(sentence + " (seed " + seed + ")");
+CaseSummary own = summary;
+return seen -> { own.seen(seen); lines.seen(seen); };
         }
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
             say("skipped: " + test.getDisplayName() + ": " + reason);
-            outcomes.add(new TestOutcome(scenario, name(test), Duration.ZERO, ExitCode.INCONCLUSIVE, Optional.empty()));
+            outcomes.add(new TestOutcome(scenario, test.getDisplayName(), Duration.ZERO, ExitCode.INCONCLUSIVE, Optional.empty(), Optional.empty(), false));
         }
 
         @Override
@@ -225,7 +230,7 @@ record ScenarioRunner(
             // JUnit also reports classes. They count only if they fail as a whole.
             if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
                 Duration took = Duration.between(started, clock.instant());
-                TestOutcome outcome = new TestOutcome(scenario, name(test), took, code(test, result), folder);
+                TestOutcome outcome = new TestOutcome(scenario, test.getDisplayName(), took, code(test, result), folder, summary.clients(), false);
                 outcomes.add(outcome);
                 if (result.getThrowable().orElse(null) instanceof StalledConnectionError) {
                     stalled.add(new Stalled(test.getUniqueId(), seed, outcome));
@@ -233,7 +238,9 @@ record ScenarioRunner(
                 if (folder.isEmpty()) {
                     result.getThrowable().ifPresent(failure -> say("  " + failure));
                 }
-                say("  " + outcome.word() + " in " + HumanText.seconds(took));
+                summary.lines().forEach(line -> say("  " + line));
+summary = new CaseSummary();
+say("  " + outcome.word() + " in " + HumanText.seconds(took));
                 folder = Optional.empty();
             }
         }
@@ -265,11 +272,7 @@ record ScenarioRunner(
             return code == ExitCode.INTERNAL ? ExitCode.FAILED : code;
         }
 
-        private static String name(TestIdentifier test) {
-            return test.getSource().orElse(null) instanceof MethodSource source
-                    ? source.getMethodName()
-                    : test.getDisplayName();
-        }
+        
     }
 
     /** The results of all tests of all scenarios. */
@@ -291,9 +294,11 @@ record ScenarioRunner(
                     .orElse(ExitCode.INCONCLUSIVE);
         }
 
-        /** A line for each scenario, followed by a line for each of its tests with the run folder. */
+        /** A table of the tests, then a line for each scenario, with the run folders of its tests that have not passed. */
         List<String> lines() {
-            List<String> lines = new ArrayList<>();
+            Table table = new Table("RESULT", "CASE", "CLIENTS");
+            tests.forEach(test -> table.row(test.word(), test.test(), test.clients().orElse("-")));
+            List<String> lines = new ArrayList<>(table.lines());
             tests.stream()
                     .collect(groupingBy(TestOutcome::scenario, LinkedHashMap::new, toList()))
                     .forEach((scenario, results) -> {
@@ -305,10 +310,7 @@ record ScenarioRunner(
                                 .collect(joining(", "));
                         Duration took = results.stream().map(TestOutcome::took).reduce(Duration.ZERO, Duration::plus);
                         lines.add(scenario + ": " + counts + " in " + HumanText.duration(took));
-                        for (TestOutcome test : results) {
-                            String run = test.folder().map(Path::toString).orElse("(no run)");
-                            lines.add("  " + test.word() + "  " + test.test() + "  " + run);
-                        }
+                        results.stream().filter(test -> test.code() != ExitCode.OK).forEach(test -> test.folder().ifPresent(run -> lines.add("  " + test.word() + "  " + run)));
                     });
             return lines;
         }
@@ -316,19 +318,18 @@ record ScenarioRunner(
         /**
          * The result of one test.
          *
-         * @param test the name of its method, such as {@code consulElectsAnotherLeader}
+         * @param test its title
          * @param code the exit code for this test alone
          * @param folder the run folder; empty if the test ended before it had one
+         * @param clients what they have noticed; empty if it had none
          * @param wasRepeated whether a later attempt counts instead
          */
         record TestOutcome(
-                String scenario, String test, Duration took, int code, Optional<Path> folder, boolean wasRepeated) {
-            TestOutcome(String scenario, String test, Duration took, int code, Optional<Path> folder) {
-                this(scenario, test, took, code, folder, false);
-            }
+                String scenario, String test, Duration took, int code, Optional<Path> folder, Optional<String> clients, boolean wasRepeated) {
+            
 
             TestOutcome repeated() {
-                return new TestOutcome(scenario, test, took, code, folder, true);
+                return new TestOutcome(scenario, test, took, code, folder, clients, true);
             }
 
             String word() {

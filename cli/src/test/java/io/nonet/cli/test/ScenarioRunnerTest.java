@@ -83,7 +83,7 @@ class ScenarioRunnerTest {
                 .map(test ->
                         new ScenarioDescription(test, "x", "X.", Duration.ZERO, Topology.nineNodes(), false, false))
                 .toList();
-        return new ScenarioRunner(context, scenarios, 3, Optional.empty(), Map.of(), Map.of("x", "chosen"));
+        return new ScenarioRunner(context, scenarios, 3, Optional.empty(), Map.of(), Map.of("x", "chosen"), false);
     }
 
     /** Run by the tests above only: Maven ignores a class with this name. */

@@ -57,10 +57,15 @@ public record FaultReport(
                 fault.id(), fault.kind(), fault.targets(), fault.affected().orElseThrow(), false, Map.of());
     }
 
+    /** Such as {@code consul-0 was cut off from 8 nodes}. */
+    public static String inWords(Fault fault) {
+        return fault.affected().isPresent() ? of(fault).effect() : fault.kind() + " " + String.join(", ", fault.targets());
+    }
+
     static String word(FaultStage stage) {
         return switch (stage) {
             case INJECTED -> "injected";
-            case PROVED -> "in effect";
+            case PROVED -> "confirmed";
             case HEALED -> "healed";
             case HEAL_PROVED -> "recovered";
         };
@@ -78,7 +83,7 @@ public record FaultReport(
         return new FaultReport(id, kind, targets, affected, early, more);
     }
 
-    /** The fault's lane in the timeline, with a bar for each stage. */
+    /** The fault's lane in the timeline. One that was confirmed is in effect from its start: the proof may come after the election that it caused. */
     LaneBuilder lane() {
         // Some ids end in the kind already.
         LaneBuilder lane = new LaneBuilder(id.endsWith(kind) ? id : id + " " + kind);
@@ -87,8 +92,13 @@ public record FaultReport(
             long nanos = reached.nanos();
             String proof = reached.detail().isEmpty() ? "" : ", " + reached.detail();
             switch (stage) {
-                case INJECTED -> lane.change(nanos, Tone.UNPROVED, "injected", what + "injected, not confirmed yet");
-                case PROVED -> lane.change(nanos, Tone.FAULT, "in effect", what + "in effect" + proof);
+                case INJECTED, PROVED -> {
+   if (at(FaultStage.PROVED).isEmpty()) {
+      lane.change(nanos, Tone.UNPROVED, "injected", what + "injected, not confirmed yet");
+   } else if (stage == FaultStage.INJECTED || at(FaultStage.INJECTED).isEmpty()) {
+      lane.change(nanos, Tone.FAULT, "in effect", what + "in effect" + (proof().isEmpty() ? "" : ", " + proof()));
+   }
+}
                 case HEALED -> lane.change(nanos, Tone.HEALED, "healed", what + "healed, recovery not confirmed yet");
                 case HEAL_PROVED -> lane.endAs(nanos, Tone.DONE, "", what + "recovered" + proof);
             }
@@ -107,7 +117,7 @@ public record FaultReport(
         return Optional.ofNullable(stages.get(stage)).map(Reached::nanos);
     }
 
-    /** When it reached its stages, such as {@code injected at +2.790 s, in effect at +6.003 s}. */
+    /** When it reached its stages, such as {@code injected at +2.790 s, confirmed at +6.003 s}. */
     public String stageTimes() {
         return stages.entrySet().stream()
                 .map(stage -> word(stage.getKey()) + " at "
