@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Launches nine droplets, which are containers behind the fake API, runs every command on them, each in its own process, and removes
  * them.
  */
+@ExtendWith(NeedsContainerDroplets.class)
 class DropletCommandsIT {
     @TempDir
     private Path folder;
@@ -25,7 +28,8 @@ class DropletCommandsIT {
             assertThat(calls).as("calls of a refused up and of an up").isLessThanOrEqualTo(60);
             life.isSeen();
             life.isBrokenAndMended();
-            life.passesScenarios("leader-election: 4 passed");
+            life.passesScenarios("node-drain: 7 passed");
+life.triesAJob();
             life.refusesScenarioWithContainers();
             calls = cloud.fake.served().size();
             life.isRemoved();

@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The layout {@code three} with ACLs, on droplets that are containers behind the fake API. */
+@ExtendWith(NeedsContainerDroplets.class)
 class DropletLayoutIT {
     private static final String NAME = "droplets-three";
     private static final Duration LIMIT = Duration.ofMinutes(10);

@@ -1,5 +1,7 @@
 package io.nonet.cli;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command that launches droplets for its own run leaves none, however it ends. The droplets are containers behind the fake API. */
+@ExtendWith(NeedsContainerDroplets.class)
 class DropletRunIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 

@@ -1,5 +1,8 @@
 package io.nonet.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.fake.ContainerDroplets;
@@ -24,7 +27,8 @@ final class TestingCloud implements AutoCloseable {
     }
 
     TestingCloud(String name, Path folder, Distance distance) {
-        Clock clock = Clock.systemUTC();
+        sharePackedPrograms(folder);
+Clock clock = Clock.systemUTC();
         hardware = ContainerDroplets.start(name + "-" + ProcessHandle.current().pid(), clock);
         hardware.setDistance(distance);
         fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0);
@@ -35,6 +39,17 @@ final class TestingCloud implements AutoCloseable {
                 fake.uri(),
                 FakeDigitalOcean.TOKEN,
                 Map.of("NONET_OPERATOR", hardware.operatorAddress(), "NONET_DROPLET_BINARIES", "upload"));
+    }
+
+    /** Packing takes half a minute. The rest of the cache stays the test's own, since it has the budgets. */
+    private static void sharePackedPrograms(Path folder) {
+        try {
+            Files.createSymbolicLink(
+                    Files.createDirectories(folder.resolve("cache/nonet")).resolve("droplets"),
+                    Files.createDirectories(Path.of("target/droplet-programs").toAbsolutePath()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void assertNothingLeft() {

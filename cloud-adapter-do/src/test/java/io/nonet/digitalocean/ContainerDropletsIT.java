@@ -1,5 +1,7 @@
 package io.nonet.digitalocean;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the fake's droplets that are containers: creates them, logs in, switches them off and on, and removes them. */
+@ExtendWith(NeedsContainerDroplets.class)
 class ContainerDropletsIT {
     private static final Clock CLOCK = Clock.systemUTC();
     private static final String TAG = "nonet:run-it";

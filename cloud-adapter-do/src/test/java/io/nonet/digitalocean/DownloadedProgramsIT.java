@@ -1,5 +1,7 @@
 package io.nonet.digitalocean;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lets a droplet download programs from a local copy of the publishers' sites, and check them. */
+@ExtendWith(NeedsContainerDroplets.class)
 class DownloadedProgramsIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Topology SMALL = Topology.builder()
