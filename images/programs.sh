@@ -174,14 +174,19 @@ shown() {
 # because each attempt may take seconds.
 silent_sites=
 get() {
-    local site status=0
+    local site status patience
     site=$(echo "$1" | cut -d/ -f3)
     case "$silent_sites " in *" $site "*) return 1 ;; esac
     need curl "it downloads the programs" curl curl curl
     # A download may take long, but is stopped after 30 s without data.
     # The address goes through standard input, since it may contain a password, and other users can see arguments.
-    refusal=$(curl -fsSL --connect-timeout 5 --speed-limit 1 --speed-time 30 -o "$work/${1##*/}" --config - 2>&1 <<<"url = \"$1\"") \
-        || status=$?
+    for patience in 5 20; do
+        status=0
+        refusal=$(curl -fsSL --connect-timeout $patience --speed-limit 1 --speed-time 30 -o "$work/${1##*/}" --config - 2>&1 <<<"url = \"$1\"") \
+            || status=$?
+        # 28 is a time-out, which a single lost packet can cause.
+        [ $status = 28 ] || break
+    done
     [ $status != 0 ] || return 0
     refusal="$(shown "$1") cannot be downloaded: ${refusal#curl: }"
     say "$refusal"

@@ -20,7 +20,7 @@
 <header class="verdict v-${view.worst()}">
 <h1>${view.title()}</h1>
 <p class="outcome">${view.outcome()}</p>
-<p class="reason">${view.time()}</p>
+<p class="reason">${view.time()} <bdi>${view.providers()}</bdi></p>
 </header>
 <main>
 @if(!view.problems().isEmpty())

@@ -58,6 +58,9 @@ final class BuildProvisioner implements Provisioner {
         return existing.place();
     }
 
+@Override
+public Optional<String> region(String cluster) { return existing.region(cluster); }
+
     @Override
     public Addresses reserve(Topology topology, Lease lease) {
         MachineSetUp setUp = settings.setUp().apply(topology);

@@ -87,7 +87,7 @@ public record ClusterLauncher(
             directory.writeGossipKey(Agent.CONSUL, secrets.join().consulGossipKey());
             directory.writeGossipKey(Agent.NOMAD, secrets.join().nomadGossipKey());
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
-            recordPlace(timeline);
+            recordPlace(topology.name(), timeline);
             Cluster cluster = new Cluster(topology, provisioner, machines, directory, timeline, onClose);
             try {
                 new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
@@ -121,10 +121,10 @@ public record ClusterLauncher(
     }
 
     /** Records the provider, and the features that it lacks. */
-    private void recordPlace(Timeline timeline) {
+    private void recordPlace(String cluster, Timeline timeline) {
         Place place = provisioner.place();
         timeline.record(new Observation.Placed(
-                place.name(), place.lacks().stream().map(Capability::words).toList()));
+                place.name(), place.lacks().stream().map(Capability::words).toList(), provisioner.region(cluster)));
     }
 
     private void destroy(String name, ClusterDirectory directory) {
@@ -179,7 +179,7 @@ public record ClusterLauncher(
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Only leftovers of cluster " + found.name() + " exist; its topology is unknown.",
                         "Remove them: nonet down --name " + found.name() + "."));
-        recordPlace(timeline);
+        recordPlace(topology.name(), timeline);
         return new Cluster(topology, provisioner, found.machines(), directory(found), timeline, () -> {});
     }
 

@@ -58,7 +58,10 @@ public interface Provisioner {
     /** The cluster of this name, complete or not; empty if there is none. */
     Optional<ProvisionedCluster> find(String cluster);
 
-    /** About how many US dollars a cluster has cost until then; empty if it costs nothing, or does not exist. */
+    /** The provider's region of a cluster, such as {@code sgp1}; empty if it has none. */
+default Optional<String> region(String cluster) { return Optional.empty(); }
+
+/** About how many US dollars a cluster has cost until then; empty if it costs nothing, or does not exist. */
     default Optional<BigDecimal> cost(String cluster, Instant until) {
         return Optional.empty();
     }

@@ -97,13 +97,17 @@ public sealed interface Observation {
      *
      * @param where the provider of the cluster, such as {@code docker}
      * @param lacks the features that the provider does not support, as text
+     * @param region the provider's; empty on Docker, and in runs of earlier releases
      */
     @JsonTypeName("placed")
-    record Placed(String where, List<String> lacks) implements Observation {
+    record Placed(String where, List<String> lacks, Optional<String> region) implements Observation {
         public Placed {
             requireNonNull(where, "where");
             lacks = List.copyOf(lacks);
+            requireNonNull(region, "region");
         }
+
+        public Placed(String where, List<String> lacks) { this(where, lacks, Optional.empty()); }
     }
 
     /**

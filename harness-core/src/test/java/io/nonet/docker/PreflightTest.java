@@ -70,6 +70,20 @@ class PreflightTest {
     }
 
     @Test
+    void refusesMoreNodesThanTheArpTableHoldsAndWarnsIfItsSizeIsUnknown() throws IOException {
+        Topology large = Topology.builder().nomadClients(50).build();
+        answers(INFO);
+        assertThat(preflight().warnings(large)).singleElement().asString().contains("gc_thresh3");
+
+        write("proc/sys/net/ipv4/neigh/default/gc_thresh3", "1024\n");
+        preflight().check(Topology.builder().nomadClients(24).build());
+        assertThatExceptionOfType(EnvironmentUnusableException.class).isThrownBy(() -> preflight().check(large)).withMessageContaining("gc_thresh3");
+
+        write("proc/sys/net/ipv4/neigh/default/gc_thresh3", "4096\n");
+        preflight().check(large);
+    }
+
+    @Test
     void callsTheEngineOnlyForItsInfoAndItsImages() {
         answers(INFO);
 

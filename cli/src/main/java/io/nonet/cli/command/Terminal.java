@@ -35,6 +35,9 @@ public final class Terminal {
     private static final int INPUT = 0;
     private static final int OUTPUT = 1;
     private static final int ERRORS = 2;
+
+/** By the numbers of their streams. */
+private static final List<String> TERMINAL_PROPERTIES = List.of("nonet.terminal.input", "nonet.terminal", "nonet.terminal.errors");
     /** A wrapped line would take up two lines of the screen, and the next drawing would start in the wrong one. */
     private static final String NO_WRAP = "\u001b[?7l";
 
@@ -77,7 +80,7 @@ public final class Terminal {
         return new Terminal(
                 new PrintStream(new Output(), false, UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), false, UTF_8),
-                !kind.equals("dumb") && (Boolean.getBoolean("nonet.terminal.errors") || isTerminal(ERRORS)),
+                !kind.equals("dumb") && isTerminal(ERRORS),
                 // Any value counts but an empty one: https://no-color.org.
                 environment.getOrDefault("NO_COLOR", "").isEmpty());
     }
@@ -100,7 +103,7 @@ public final class Terminal {
 
     /** Whether standard output is a terminal, not a file or a pipe. The start script sets this, also where Java cannot tell. */
     public static boolean printsToTerminal() {
-        return Boolean.getBoolean("nonet.terminal");
+        return Boolean.getBoolean(TERMINAL_PROPERTIES.get(OUTPUT));
     }
 
     /** The width of the window when the program started; the start script sets it. */
@@ -242,9 +245,10 @@ public final class Terminal {
         return CALL_IN_CHECKOUT.matcher(text).replaceAll(Matcher.quoteReplacement(STARTED_AS + " "));
     }
 
-    /** Asks Linux. {@code System.console()} cannot tell one stream from another, and is never null since Java 22. */
+    /** Asks the start script, and else Linux. {@code System.console()} cannot tell one stream from another, and is never null since Java 22. */
     private static boolean isTerminal(int stream) {
-        Path link = Path.of("/proc/self/fd", Integer.toString(stream));
+        if (Boolean.getBoolean(TERMINAL_PROPERTIES.get(stream))) { return true; }
+Path link = Path.of("/proc/self/fd", Integer.toString(stream));
         try {
             String target = Files.readSymbolicLink(link).toString();
             return List.of("/dev/pts/", "/dev/tty", "/dev/console").stream().anyMatch(target::startsWith);

@@ -43,7 +43,10 @@ final class CloudLaunch extends CommandOptions {
     /** Launching and setting up droplets can take this long. */
     private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(10);
 
-    /** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
+    /** The part of the shortest lifetime that the checks and the question may take. */
+private static final Duration TO_ACCEPT = Duration.ofMinutes(2);
+
+/** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
     private static final int MOST_DIGITS = 9;
 
     @Option(names = "--region", paramLabel = "REGION", description = "On DigitalOcean: the region, such as sgp1.")
@@ -162,7 +165,7 @@ final class CloudLaunch extends CommandOptions {
         Quote accepted = yes ? quote : confirm(context, quote);
         // The time of expiry was fixed before the user was asked.
         Duration left = Duration.between(context.clock().instant(), quote.plan().expires());
-        if (left.compareTo(SHORTEST_LIFETIME) < 0) {
+        if (left.plus(TO_ACCEPT).compareTo(SHORTEST_LIFETIME) < 0) {
             throw new EnvironmentUnusableException(
                     "The price was accepted too late: the cluster would expire before it is ready.",
                     "Launch again, with --yes or a longer --ttl.");
@@ -174,7 +177,8 @@ final class CloudLaunch extends CommandOptions {
                 accepted,
                 operator,
                 requireNonNull(setUp, "a launch without a quote"));
-        Map<String, String> images = Map.of("digitalocean", accepted.image());
+        context.terminal().say("Creating the droplets. From any computer, this removes them: ./nonet down --on digitalocean --run " + accepted.plan().run());
+Map<String, String> images = Map.of("digitalocean", accepted.image());
         return new Launch(context, droplets, images, quote.plan().topology(), left, limit, keep, command);
     }
 

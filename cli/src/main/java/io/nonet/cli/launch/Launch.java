@@ -1,5 +1,6 @@
 package io.nonet.cli.launch;
 
+import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
@@ -128,7 +129,13 @@ public record Launch(
         ClusterLauncher launcher =
                 new ClusterLauncher(interruptible, context.clock(), stays, context.workingDirectory(), lifetime, limit);
         Instant expires = context.clock().instant().plus(lifetime);
-        Cluster cluster = launcher.launch(topology, record.folder().runId(), record.timeline(), interruptible);
+        RepeatedWork ticks = RepeatedWork.start(Duration.ofSeconds(1), List.of(() -> {
+            Duration sinceStart = record.timeline().since(0);
+            // A launch that is refused at once shows no table.
+            if (sinceStart.toSeconds() >= 2 && !interruptible.handler.isEnding() && !interruptible.isRemoving) { progress.tick(sinceStart); }
+        }));
+        Cluster cluster;
+        try (ticks) { cluster = launcher.launch(topology, record.folder().runId(), record.timeline(), interruptible); }
         ClusterStatus status = ClusterStatus.ofReady(cluster, expires);
         interruptible.handler.blockIfEnding();
         finish(record, Verdict.PASSED, "the cluster is ready", context.terminal());
@@ -183,6 +190,7 @@ public record Launch(
         private volatile boolean reserved;
 
         private volatile boolean isComplete;
+private volatile boolean isRemoving;
         /** What to print after an interrupt if the name is not reserved; a failed reservation may have left something. */
         private volatile String leftovers = "nothing was created";
 
@@ -218,10 +226,11 @@ public record Launch(
         private String removeCluster() {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    int removed = provisioner.destroy(topology.name());
+                    String cost = provisioner.cost(topology.name(), context.clock().instant()).map(dollars -> ". It has cost about $" + dollars + ".").orElse("");
+int removed = provisioner.destroy(topology.name());
                     directory().delete();
                     return "removed cluster " + topology.name() + " (" + HumanText.count(removed, "resource")
-                            + "); nothing is left";
+                            + "); nothing is left" + cost;
                 } catch (EnvironmentUnusableException | DigitalOceanException e) {
                     if (attempt >= attempts) {
                         return e.getMessage() + "\nnonet: some of it is left; remove it with nonet down --name "
@@ -235,6 +244,9 @@ public record Launch(
         public Place place() {
             return provisioner.place();
         }
+
+@Override
+public Optional<String> region(String name) { return provisioner.region(name); }
 
         @Override
         public Addresses reserve(Topology topology, Lease lease) {
@@ -298,7 +310,7 @@ public record Launch(
         }
 
         @Override
-        public int destroy(String name) {
+        public int destroy(String name) { isRemoving = true;
             return handler.step(() -> {
                 int removed = provisioner.destroy(name);
                 // From now on another cluster may have this name.

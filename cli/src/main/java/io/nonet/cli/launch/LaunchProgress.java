@@ -20,13 +20,18 @@ import java.util.Set;
  * Shows the progress of a launch. A live terminal has a line for each node, which is overwritten when something changes. Other
  * terminals get a line for each event, and so do clusters that are too large for the screen.
  *
- * <p>Not thread-safe; a timeline calls its listeners one at a time.
+ * <p>Thread-safe.
  */
 final class LaunchProgress {
     /** With more nodes the lines may not fit the screen, and then cannot be overwritten. */
     private static final int MOST_NODES = 18;
 
-    private static final String MACHINE = "machine";
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
+
+/** What a launch does in its first phases, which can be long. */
+private static final List<String> WORK = List.of("creating the cluster's resources", "setting up the machines");
+
+private static final String MACHINE = "machine";
     /** A wrapped line would take up two lines of the screen, and the next drawing would start in the wrong one. */
     private static final String NO_WRAP = "\u001b[?7l";
 
@@ -46,6 +51,7 @@ final class LaunchProgress {
 
     private final List<String> phases = new ArrayList<>();
     private boolean drawn;
+private Duration lastLine = Duration.ZERO;
 
     LaunchProgress(Terminal terminal, Topology topology) {
         this.terminal = terminal;
@@ -53,7 +59,7 @@ final class LaunchProgress {
         this.live = terminal.live() && topology.nodes().size() <= MOST_NODES;
     }
 
-    void seen(TimedObservation<?> seen) {
+    synchronized void seen(TimedObservation<?> seen) {
         String event;
         if (seen.observation() instanceof NodeState node) {
             String part = node.service().orElse(MACHINE);
@@ -72,13 +78,29 @@ final class LaunchProgress {
             return;
         }
         if (live) {
-            draw(Duration.ofNanos(seen.nanos()));
+            draw(Duration.ofNanos(seen.nanos()), "");
         } else {
-            terminal.say(String.format(Locale.ROOT, "%6.2f s  ", seen.nanos() / 1e9) + event);
+            say(Duration.ofNanos(seen.nanos()), event);
         }
     }
 
-    private void draw(Duration sinceStart) {
+    /** Shows that the launch goes on: droplets take a minute without any event. */
+    synchronized void tick(Duration sinceStart) {
+        if (phases.size() >= WORK.size()) { return; }
+String work = WORK.get(phases.size());
+        if (live) {
+            draw(sinceStart, "  " + work);
+        } else if (sinceStart.minus(lastLine).compareTo(LONGEST_SILENCE) >= 0) {
+            say(sinceStart, "still " + work);
+        }
+    }
+
+    private void say(Duration sinceStart, String event) {
+        lastLine = sinceStart;
+        terminal.say(String.format(Locale.ROOT, "%6.2f s  ", sinceStart.toNanos() / 1e9) + event);
+    }
+
+    private void draw(Duration sinceStart, String work) {
         int width = topology.nodes().stream()
                 .mapToInt(node -> node.name().length())
                 .max()
@@ -95,7 +117,7 @@ final class LaunchProgress {
                     + (node.role().runsNomad() ? "  " + state(node, "nomad") : "") + END_OF_LINE);
         }
         String ended = phases.isEmpty() ? "" : "  (" + String.join(", ", phases) + ")";
-        terminal.draw(text + HumanText.seconds(sinceStart) + ended + END_OF_LINE + WRAP);
+        terminal.draw(text + HumanText.seconds(sinceStart) + work + ended + END_OF_LINE + WRAP);
         drawn = true;
     }
 

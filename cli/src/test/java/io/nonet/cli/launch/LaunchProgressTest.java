@@ -1,5 +1,6 @@
 package io.nonet.cli.launch;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingTerminal;
@@ -37,6 +38,14 @@ class LaunchProgressTest {
                         + "  2.50 s  consul-0: consul up\n"
                         + "  3.00 s  [machines] took 1.50 s\n");
         assertThat(terminal.printed()).isEmpty();
+    }
+
+    @Test
+    void breaksALongSilence() {
+        TestingTerminal terminal = TestingTerminal.plain();
+        LaunchProgress progress = new LaunchProgress(terminal.terminal(), SMALL);
+        IntStream.range(0, 25).forEach(second -> progress.tick(Duration.ofSeconds(second)));
+        assertThat(terminal.said()).hasLineCount(2);
     }
 
     @Test

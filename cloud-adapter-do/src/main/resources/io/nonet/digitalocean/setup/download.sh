@@ -5,7 +5,8 @@
 # Standard input has HashiCorp's public key.
 # shellcheck shell=sh
 set -e
-folder=$(mktemp -d)
+# On Debian 13, /tmp is in memory, and has only half of it.
+folder=$(mktemp -d /var/tmp/nonet.XXXXXX)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 cat >hashicorp.asc

@@ -22,7 +22,10 @@ public record IndexView(String title, List<Row> rows, List<String> problems) {
         return RunReport.verdicts(rows.stream().map(Row::run).toList());
     }
 
-    /** The worst verdict, for the colour of the page. */
+    /** Where the runs took place, and what they cost. */
+public String providers() { return RunReport.providers(rows.stream().map(Row::run).toList()); }
+
+/** The worst verdict, for the colour of the page. */
     public String worst() {
         return rows.isEmpty() || !problems.isEmpty()
                 ? "incomplete"

@@ -36,7 +36,9 @@ public final class Markdown {
         StringBuilder out = new StringBuilder();
         out.append("## nonet: " + RunReport.verdicts(runs)
                 + (unreadable.isEmpty() ? "" : ", " + unreadable.size() + " cannot be read") + "\n\n");
-        out.append("| | run | took | checks | why |\n|---|---|---:|---:|---|\n");
+        String providers = RunReport.providers(runs);
+out.append(providers.isEmpty() ? "" : text(providers) + "\n\n");
+out.append("| | run | took | checks | why |\n|---|---|---:|---:|---|\n");
         for (UnreadableRun run : unreadable) {
             String problem = run.problem().strip().lines().findFirst().orElse("");
             out.append("| ⚠️ " + UnreadableRun.WORD + " | " + text(Narrative.title(run.name(), Optional.empty()))

@@ -75,6 +75,22 @@ public record RunReport(
                         .collect(joining(", "));
     }
 
+    /** Where several runs took place, and what the cluster of the last has cost; empty if none had a cluster. Untrusted text. */
+    public static String providers(List<RunReport> runs) {
+        String places = runs.stream()
+                .flatMap(run -> run.placed().stream())
+                .map(place -> place.where() + place.region().map(" in "::concat).orElse(""))
+                .distinct()
+                .collect(joining(", "));
+        String cost = runs.stream()
+                .flatMap(run -> run.measurements().stream())
+                .filter(seen -> seen.observation().unit().equals("USD"))
+                .max(Comparator.comparing(TimedObservation::time))
+                .map(last -> " The cluster had cost about $" + Words.number(last.observation().value()) + " when its last test ended.")
+                .orElse("");
+        return places.isEmpty() ? "" : "Provider: " + places + "." + cost;
+    }
+
     public List<CheckResult> passedChecks() {
         return checks.stream().filter(CheckResult::passed).toList();
     }

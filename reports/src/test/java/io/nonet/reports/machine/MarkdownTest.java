@@ -1,5 +1,6 @@
 package io.nonet.reports.machine;
 
+import io.nonet.observe.Observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
@@ -163,5 +164,14 @@ class MarkdownTest {
 
     private String markdown(TestingRun run) {
         return ReportFormat.MD.text(RunReader.read(run.write(folder)));
+    }
+
+    @Test
+    void theSummaryNamesTheProviderTheRegionAndTheCost() {
+        TestingRun run = new TestingRun()
+                .at(1, new Observation.Placed("digitalocean", List.of(), Optional.of("sgp1")))
+                .at(2, new Observation.Measurement("cost of the cluster so far", 0.09, "USD", Optional.empty()));
+
+        assertThat(Markdown.write(List.of(RunReader.read(run.write(folder))), List.of())).contains("digitalocean", "sgp1", "$0.09");
     }
 }

@@ -100,7 +100,7 @@ class DiskReaderTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the script of the nodes reads /proc")
     void seesWhatATaskDoesWithItsFilesAndReadsThemUnnoticed() throws Exception {
         for (String name : List.of("untouched", "held")) {
             Files.writeString(folder.resolve(name), "x");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** With the real script, on processes of this computer. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the script of the nodes reads /proc")
 class ListeningPortsTest {
     private static final List<TaskBlock> BLOCKS = JobModel.of(
                     TestingJob.job("{'Name':'g','Tasks':[{'Name':'db','Driver':'raw_exec'}]}"))
