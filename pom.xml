@@ -48,16 +48,21 @@
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <maven.compiler.release>17</maven.compiler.release>
-        <!-- If true, skips all checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -->
-        <skipChecks>false</skipChecks>
+        <!-- If true, skips the static checks: formatting, Error Prone, NullAway, enforcer, dependency analysis. -Dchecks turns them on. -->
+        <skipChecks>true</skipChecks>
+        <!-- The unit tests that only a change of Nonet can break, and that are slow. They run with -Dchecks, -Pall or -Dtest. -->
+        <contributorTests>ArchitectureTest, *ScriptTest, Released*Test, FaultMatrixTest, GapsTest, SshMachineTest</contributorTests>
+        <leftOutTests>${contributorTests}</leftOutTests>
+        <!-- What tests print goes into target/surefire-reports and target/failsafe-reports. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
         <skipTests>false</skipTests>
         <!-- If true, skips the tests on containers, for computers without a container engine. -->
         <skipScenarios>${skipTests}</skipScenarios>
-        <withoutDocker>To run all checks and tests that need no Docker: ./mvnw verify -DskipScenarios</withoutDocker>
+        <withoutDocker>To run all tests that need no Docker: ./mvnw verify -DskipScenarios</withoutDocker>
         <!-- If true, skips the tests on containers that stand in for droplets. -->
         <skipDropletContainers>${skipScenarios}</skipDropletContainers>
         <!-- The classes that are tested on real clusters and containers. These are the first tier; the profile "all" has all. -->
-        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, TrySmokeIT, DropletSmokeIT</clusterTests>
+        <clusterTests>LeaderElectionScenario, NodeDrainScenario, RollingUpdateScenario, BatchScenario, PartitionScenario, TrySmokeIT</clusterTests>
         <!-- If true, a module fails if none of its tests on containers has run. -->
         <allClusterTests>false</allClusterTests>
         <!-- False in the module that runs the scenarios, which makes their reports afterwards. -->
@@ -646,7 +651,7 @@
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- Error Prone sees only what is compiled, and ./nonet compiles without it. Such classes are compiled again. -->
+                        <!-- Error Prone sees only what is compiled, and other builds compile without it. Such classes are compiled again. -->
                         <id>unchecked-classes</id>
                         <phase>initialize</phase>
                         <goals>
@@ -783,6 +788,10 @@
                 <version>3.6.1</version>
                 <configuration>
                     <forkCount>2</forkCount>
+                    <excludes>
+                        <exclude>**/*$*</exclude>
+                        <exclude>${leftOutTests}</exclude>
+                    </excludes>
                 </configuration>
             </plugin>
             <plugin>
@@ -970,6 +979,7 @@
             <properties>
                 <clusterTests>*Scenario, *IT</clusterTests>
                 <allClusterTests>true</allClusterTests>
+                <leftOutTests>None</leftOutTests>
             </properties>
         </profile>
         <profile>
@@ -1013,7 +1023,7 @@
             <activation>
                 <jdk>[17,18)</jdk>
                 <property>
-                    <name>!skipChecks</name>
+                    <name>checks</name>
                 </property>
             </activation>
             <properties>
@@ -1022,22 +1032,17 @@
         </profile>
         <profile>
             <!-- The formatter and Error Prone use the compiler's internals, so they may fail on a JDK that is newer than they are. -->
-            <id>newer-than-the-checks</id>
-            <activation>
-                <jdk>[26,)</jdk>
-            </activation>
-            <properties>
-                <skipChecks>true</skipChecks>
-            </properties>
-        </profile>
-        <profile>
             <id>checks</id>
             <activation>
                 <jdk>[17,26)</jdk>
                 <property>
-                    <name>!skipChecks</name>
+                    <name>checks</name>
                 </property>
             </activation>
+            <properties>
+                <skipChecks>false</skipChecks>
+                <leftOutTests>None</leftOutTests>
+            </properties>
             <build>
                 <plugins>
                     <plugin>

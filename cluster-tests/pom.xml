@@ -13,6 +13,7 @@
 
     <properties>
         <ryuk.disabled>true</ryuk.disabled>
+        <clusterReports>${project.build.directory}/failsafe-reports</clusterReports>
         <skipRunIndex>${skipLanes}</skipRunIndex>
     </properties>
 
@@ -123,9 +124,26 @@
                                 </exec>
                                 <!-- An execution replaces the statistics that it has read, so each gets its own. -->
                                 <copy file="${project.basedir}/.surefire-durations" tofile="${project.basedir}/.surefire-trials" overwrite="true" />
+                                <copy file="${project.basedir}/.surefire-durations" tofile="${project.basedir}/.surefire-scenarios" overwrite="true" />
                                 <delete dir="${project.build.directory}/failsafe-reports" />
                                 <!-- Without this folder, the goal "verify" says that there are no tests. -->
                                 <mkdir dir="${project.build.testOutputDirectory}" />
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>name-skipped-tests</id>
+                        <phase>post-integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${skipTests}</skip>
+                            <target>
+                                <apply executable="${project.basedir}/skipped" parallel="true" type="dir" failonerror="true" taskname="nonet">
+                                    <arg value="${clusterReports}" />
+                                    <dirset dir="${maven.multiModuleProjectDirectory}" includes="*/target/surefire-reports" />
+                                </apply>
                             </target>
                         </configuration>
                     </execution>
@@ -141,6 +159,7 @@
                         <dependency>io.nonet:nonet-cloud-adapter-do:test-jar</dependency>
                         <dependency>io.nonet:nonet-cli:test-jar</dependency>
                     </dependenciesToScan>
+                    <reportsDirectory>${clusterReports}</reportsDirectory>
                     <!-- LiveDropletsIT needs the real DigitalOcean. -->
                     <test>${clusterTests}, !LiveDropletsIT</test>
                     <!-- A class gets a JVM and clusters of its own, so it does the same in every selection of tests. -->
@@ -181,13 +200,31 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <!-- Scenarios leave a cluster as they found it, so those of a lane share one, as in nonet scenario run. -->
+                        <id>scenarios</id>
+                        <goals>
+                            <goal>integration-test</goal>
+                        </goals>
+                        <configuration>
+                            <groups>scenario</groups>
+                            <forkCount>${lanes}</forkCount>
+                            <reuseForks>true</reuseForks>
+                            <runOrder>balanced</runOrder>
+                            <runOrderStatisticsFileChecksum>scenarios</runOrderStatisticsFileChecksum>
+                            <systemPropertyVariables>
+                                <!-- For SurvivalScenario. TryIT has all its disturbances. -->
+                                <nonet.job.against>drained-client</nonet.job.against>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>lanes</id>
                         <goals>
                             <goal>integration-test</goal>
                             <goal>verify</goal>
                         </goals>
                         <configuration>
-                            <excludedGroups>alone,trial</excludedGroups>
+                            <excludedGroups>alone,trial,scenario</excludedGroups>
                             <forkCount>${lanes}</forkCount>
                             <runOrder>balanced</runOrder>
                             <runOrderStatisticsFileChecksum>durations</runOrderStatisticsFileChecksum>

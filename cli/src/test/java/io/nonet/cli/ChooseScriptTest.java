@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code .ci/choose} in a repository with the tests {@code T0IT} to {@code T11IT}, which take 15 minutes each, in two lanes. */
 class ChooseScriptTest {
-    private static final String SHARE = "the share";
+    
 
     private ScriptFolder scripts;
 
@@ -46,28 +46,28 @@ class ChooseScriptTest {
     }
 
     @Test
-    void aChangeGetsItsTestsAndAShareOfTheOthers() throws Exception {
+    void aChangeGetsItsTestsAndNoOthers() throws Exception {
         scripts.script("few/a b.pl", "");
 
         Map<String, String> chosen = choose("HEAD 900");
 
         assertThat(chosen).containsEntry("T1IT", "few/a b.pl").containsEntry("T2IT", "few/a b.pl");
-        assertThat(chosen).containsValue(SHARE).doesNotContainKey("T0IT");
+        assertThat(chosen).hasSize(2);
     }
 
     @Test
     void aLineWithAPlusAddsItsTests() throws Exception {
         scripts.script("few/Vault.pl", "");
 
-        assertThat(affected(choose("HEAD 900"))).containsOnly("T5IT", "T1IT", "T2IT");
+        assertThat(choose("HEAD 900")).containsOnlyKeys("T5IT", "T1IT", "T2IT");
     }
 
     @Test
-    void aChangeOfDocumentsOrOfEverythingGetsOnlyAShare() throws Exception {
+    void aChangeOfDocumentsOrOfEverythingGetsNone() throws Exception {
         scripts.script("few/Ledger.md", "");
         scripts.script("core/Any.java", "");
 
-        assertThat(choose("HEAD 900").values()).containsOnly(SHARE);
+        assertThat(choose("HEAD 900")).isEmpty();
     }
 
     /** After minute 20 there is time for four. */
@@ -100,7 +100,7 @@ class ChooseScriptTest {
     void startsNothingLongWhenTheTimeIsOver() throws Exception {
         scripts.script("many/a", "");
 
-        assertThat(choose("HEAD 3300").keySet()).containsOnly("examples/own-job-test");
+        assertThat(choose("HEAD 3300")).isEmpty();
     }
 
     @Test
@@ -112,16 +112,16 @@ class ChooseScriptTest {
                         touch a.md; commit 2020-01-03T02:00:00
                         """)).isZero();
 
-        assertThat(affected(choose(""))).containsOnly("T9IT");
+        assertThat(choose("")).containsOnlyKeys("T9IT");
         shell("mkdir -p .cache/nonet; git rev-parse passed >.cache/nonet/ci-passed");
-        assertThat(affected(choose(""))).containsOnly("T9IT", "T1IT", "T2IT");
+        assertThat(choose("")).containsOnlyKeys("T9IT", "T1IT", "T2IT");
         shell("git update-ref refs/remotes/origin/main start");
-        assertThat(affected(choose(""))).containsOnly("T9IT", "T1IT", "T2IT", "T5IT");
+        assertThat(choose("")).containsOnlyKeys("T9IT", "T1IT", "T2IT", "T5IT");
     }
 
     @Test
-    void aCloneWithoutHistoryGetsAShareAndIsToldSo() throws Exception {
-        assertThat(choose("").values()).containsOnly(SHARE);
+    void aCloneWithoutHistoryGetsNoneAndIsToldSo() throws Exception {
+        assertThat(choose("")).isEmpty();
         assertThat(scripts.said()).contains("BASE");
     }
 
@@ -131,11 +131,7 @@ class ChooseScriptTest {
         assertThat(scripts.said()).contains("nonsense");
     }
 
-    private static List<String> affected(Map<String, String> chosen) {
-        return chosen.keySet().stream()
-                .filter(name -> !chosen.get(name).equals(SHARE))
-                .toList();
-    }
+    
 
     /** The reason for each test. */
     private Map<String, String> choose(String arguments) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.nonet.cli;
 
+import java.nio.file.Path;
 import static io.nonet.cli.TestSources.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,11 +30,11 @@ class ClusterTestsTest {
     }
 
     @Test
-    void eachTestHasADuration() throws IOException {
+    void eachTestAndEachExampleIsInOneShard() throws IOException {
         assertThat(Files.readAllLines(ROOT.resolve("cluster-tests/durations.tsv")))
-                .allMatch(line -> line.matches("\\d+\t\\S+"))
+                .allMatch(line -> line.matches("\\d+\t\\S+\t(alone|commands|scenarios|trials-[12])"))
                 .map(line -> line.split("\t", -1)[1])
-                .containsExactlyInAnyOrderElementsOf(classes());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(classes().stream(), examples().stream()).toList());
     }
 
     @Test
@@ -60,11 +61,8 @@ class ClusterTestsTest {
         List<String> tests = new ArrayList<>(List.of(
                 "hosts/newcomer",
                 "hosts/debian",
-                "examples/own-job-test",
-                "examples/class-paths",
-                "examples/spring-service",
-                "examples/gradle-check",
                 "-"));
+tests.addAll(examples());
         classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
 
         assertThat(rules().stream().flatMap(rule -> rule.stream().skip(1)))
@@ -83,6 +81,17 @@ class ClusterTestsTest {
                 .filteredOn(path -> path.matches("[\\w-]+/(\\*/|src/).*|\\*.*\\.java"))
                 .isNotEmpty()
                 .allMatch(path -> files.stream().anyMatch(file -> matches(path, file)));
+    }
+
+    private static List<String> examples() throws IOException {
+        Path examples = ROOT.resolve("examples");
+        try (Stream<Path> files = Files.walk(examples, 3)) {
+            return files.map(examples::relativize)
+                    .filter(file -> file.endsWith("pom.xml") && file.getNameCount() > 1 && !file.startsWith("target"))
+                    .map(file -> "examples/" + file.getName(0))
+                    .distinct()
+                    .toList();
+        }
     }
 
     private static List<String> classes() throws IOException {

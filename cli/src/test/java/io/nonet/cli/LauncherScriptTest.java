@@ -163,9 +163,8 @@ class LauncherScriptTest {
 
     @Test
     void verifyNeedsDockerAndImage() throws Exception {
-        scripts.standIn("ssh", "");
         assertThat(nonet("verify")).isZero();
-        assertThat(scripts.calls()).containsExactly("image --check --droplet", "mvn -B verify");
+        assertThat(scripts.calls()).containsExactly("image --check", "mvn -B verify");
     }
 
     @Test

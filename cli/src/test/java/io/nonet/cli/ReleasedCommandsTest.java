@@ -85,6 +85,7 @@ class ReleasedCommandsTest {
     @Test
     void documentedCommandLinesAreStillAccepted() throws IOException {
         List<String> refused = new ArrayList<>();
+CommandLine parser = program.parserOfAll();
         for (String line : ReleasedLines.read("command-lines.txt")) {
             String[] words = WORD.matcher(line)
                     .results()
@@ -92,7 +93,7 @@ class ReleasedCommandsTest {
                     .map(word -> word.group(1) == null ? word.group(2) : word.group(1))
                     .toArray(String[]::new);
             try {
-                program.parserOfAll().parseArgs(words);
+                parser.parseArgs(words);
             } catch (ParameterException e) {
                 refused.add(line + ": " + e.getMessage());
             }

@@ -68,7 +68,7 @@ record ScriptFolder(Path path) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IOException("This computer has no program " + program));
-        standIn(program, "exec " + original + " \"$@\"\n");
+        script("bin/" + program, "#!/bin/sh\nexec " + original + " \"$@\"\n");
     }
 
     void standIn(String program, String text) throws IOException {

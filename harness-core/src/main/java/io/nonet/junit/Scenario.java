@@ -1,5 +1,6 @@
 package io.nonet.junit;
 
+import org.junit.jupiter.api.Tag;
 import io.nonet.cluster.Capability;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -7,10 +8,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Describes a test class that is a scenario, for {@code nonet scenario list}. Used together with {@link NonetTest}. */
+/** Describes a test class that is a scenario, for {@code nonet scenario list}. Used together with {@link NonetTest}. Its tests have the tag {@code scenario}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@Tag("scenario")
 public @interface Scenario {
     /** The name for {@code nonet scenario run}, such as {@code node-drain}: lower-case words with hyphens. It never changes. */
     String name();

@@ -27,16 +27,18 @@ class PgpKeyTest {
 
     @Test
     void acceptsASignatureThatStartsWithZero() throws SignatureException {
-        int usual = IntStream.range(0, 4)
-                .map(number -> PUBLISHER.sign(list(number)).length)
+        // One in 256 does, and a short key signs faster.
+FakePublisher quick = new FakePublisher(768);
+int usual = IntStream.range(0, 4)
+                .map(number -> quick.sign(list(number)).length)
                 .max()
                 .orElseThrow();
         byte[] list = IntStream.iterate(0, number -> number + 1)
                 .mapToObj(PgpKeyTest::list)
-                .filter(one -> PUBLISHER.sign(one).length < usual)
+                .filter(one -> quick.sign(one).length < usual)
                 .findFirst()
                 .orElseThrow();
-        key.verify(list, PUBLISHER.sign(list));
+        new PgpKey(quick.key()).verify(list, quick.sign(list));
     }
 
     @Test

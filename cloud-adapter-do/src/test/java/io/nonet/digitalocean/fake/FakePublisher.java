@@ -23,10 +23,13 @@ public final class FakePublisher {
     private final KeyPair pair;
     private final byte[] publicKey;
 
-    public FakePublisher() {
+    public FakePublisher() { this(2048); }
+
+/** @param bits the length of its key */
+public FakePublisher(int bits) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
+            generator.initialize(bits);
             pair = generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
