@@ -1,6 +1,7 @@
 package io.nonet.trial.internal.facts;
 
 import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.trial.internal.facts.DataLoss.Fate;
 import io.nonet.trial.internal.round.Disk;
 import io.nonet.trial.internal.round.DiskRecord;
@@ -34,6 +35,7 @@ public final class GroupData {
     public final boolean hasLeftItsVolumes;
 
     private final RoundRecord round;
+    private final DiskRecord disks;
     private final Group group;
 
     /** That of the services that got records, and are no caches. */
@@ -54,7 +56,7 @@ public final class GroupData {
                 .filter(some ->
                         some.writes().isPresent() && !isCache(some.probe().service()))
                 .toList();
-        DiskRecord disks = seen.disks();
+        this.disks = seen.disks();
         Predicate<String> matters = path -> !round.limits().isInCache(path);
         this.atStop = disks.atStop().stream().filter(matters).toList();
         this.unnamedVolumes = disks.changes().stream()
@@ -93,11 +95,13 @@ public final class GroupData {
 
     /** Whether a file lies in a cache, or is of a service that is one. Unless its task is known, that has all files of its group. */
     private boolean isCache(Disk.File file) {
-        return round.limits().isInCache(file.path())
-                || group.services().stream()
-                        .filter(service -> isCache(service.name()))
-                        .anyMatch(service ->
-                                taskOf(service).map(file.task()::equals).orElse(true));
+        return round.limits().isInCache(file.path()) || servesCache(file.task());
+    }
+
+    private boolean servesCache(String task) {
+        return group.services().stream()
+                .filter(service -> isCache(service.name()))
+                .anyMatch(service -> taskOf(service).map(task::equals).orElse(true));
     }
 
     private Optional<String> taskOf(ServiceBlock service) {
@@ -130,6 +134,54 @@ public final class GroupData {
                         || round.trafficOf(group).stream()
                                 .filter(some -> !isCache(some.probe().service()))
                                 .anyMatch(Traffic::showsState));
+    }
+
+    /** The empty volumes about which records say nothing. Beside a store, a task that serves a cache may leave its volume empty. */
+    public List<EmptyVolumes> unexplainedVolumes() {
+        boolean hasStore = written.stream().anyMatch(Traffic::hasAllRecords);
+        return emptyVolumes.stream()
+                .filter(empty -> !hasAllRecords(empty.task()) && !(hasStore && servesCache(empty.task())))
+                .toList();
+    }
+
+    /** Whether records show that this task keeps its data. Those of another task say nothing about it. */
+    private boolean hasAllRecords(String task) {
+        List<String> withFiles = tasksThatKeptFiles();
+        for (Traffic some : written) {
+            // Nobody knows which task stores the user's own records, unless some have kept files.
+            String owner = some.writes().orElseThrow().task();
+            boolean isOwner = owner.isEmpty()
+                    ? withFiles.isEmpty()
+                            || withFiles.contains(task)
+                            || group.mainTasks().count() == 1
+                    : owner.equals(task);
+            if (isOwner && some.hasAllRecords()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<String> tasksThatKeptFiles() {
+        return files.files(Fate.TAKEN_UP).stream().map(Disk.File::task).toList();
+    }
+
+    /** The paths that may be for data, of the main tasks of which neither records nor files show that they keep any. */
+    public Stream<String> signsOfUnprovenTasks() {
+        Stream<Disk.Folder> volumes = disks.changes().stream()
+                .flatMap(change -> change.before().stream())
+                .flatMap(disk -> disk.unnamedByTask().stream())
+                .filter(volume -> unnamedVolumes.contains(volume.path()));
+        Stream<Disk.Folder> left =
+                files.files(Fate.MAYBE_LEFT_BEHIND).stream().map(file -> new Disk.Folder(file.task(), file.path()));
+        List<String> unproven = group.mainTasks()
+                .map(TaskBlock::name)
+                .filter(task -> !hasAllRecords(task) && !tasksThatKeptFiles().contains(task) && !servesCache(task))
+                .toList();
+        return Stream.concat(volumes, left)
+                .filter(sign -> unproven.contains(sign.task()))
+                .map(Disk.Folder::path)
+                .distinct();
     }
 
     /** Empty if it has none, or nobody can tell. */

@@ -94,7 +94,7 @@ final class DiskReader {
         Map<String, File> files = new TreeMap<>();
         Map<String, String> hostNames = new TreeMap<>();
         Set<String> shells = new HashSet<>();
-        Set<String> unnamed = new HashSet<>();
+        List<Disk.Folder> unnamed = new ArrayList<>();
         List<Disk.Folder> unused = new ArrayList<>();
         List<Disk.Folder> created = new ArrayList<>();
         lines.map(line -> line.split("\t", -1)).forEach(fields -> {
@@ -103,14 +103,24 @@ final class DiskReader {
                 case "cut" -> cuts.add(new Disk.Cut(place(fields[1]), fields[2], fields[3]));
                 case "host" -> hostNames.put(fields[1], fields[2]);
                 case "shell" -> shells.add(fields[1]);
-                case "unnamed" -> unnamed.add(fields[1]);
+                case "unnamed" -> unnamed.add(new Disk.Folder(fields[1], fields[2]));
                 case "unused" -> unused.add(new Disk.Folder(fields[1], fields[2]));
                 case "created" -> created.add(new Disk.Folder(fields[1], fields[2]));
                 default -> files.put(fields[5], file(allocation, fields, mainTask));
             }
         });
         files.keySet().removeAll(rendered);
-        return new Disk(allocation, storages, files, cuts, hostNames, shells, unnamed, unused, created);
+        return new Disk(
+                allocation,
+                storages,
+                files,
+                cuts,
+                hostNames,
+                shells,
+                unnamed.stream().map(Disk.Folder::path).collect(Collectors.toSet()),
+                unused,
+                created,
+                unnamed);
     }
 
     private static File file(Allocation allocation, String[] fields, String mainTask) {

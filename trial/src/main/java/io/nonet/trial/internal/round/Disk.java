@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param unnamedVolumes the paths at which its images declare a volume, and nothing else is mounted
  * @param unused the volumes and the moving disk of each task that has written to none of them
  * @param created the empty folders that tasks have made in their containers
+ * @param unnamedByTask the unnamed volumes with their tasks; rounds of earlier releases lack them
  */
 public record Disk(
         Allocation allocation,
@@ -33,12 +34,14 @@ public record Disk(
         Set<String> shells,
         Set<String> unnamedVolumes,
         List<Folder> unused,
-        List<Folder> created) {
+        List<Folder> created,
+        List<Folder> unnamedByTask) {
     public Disk {
         storages = Collections.unmodifiableSet(new TreeSet<>(storages));
         files = Collections.unmodifiableMap(new TreeMap<>(files));
         unused = List.copyOf(unused);
         created = List.copyOf(created);
+        unnamedByTask = List.copyOf(unnamedByTask);
         cuts = List.copyOf(cuts);
         hostNames = Collections.unmodifiableMap(new TreeMap<>(hostNames));
         shells = Collections.unmodifiableSet(new TreeSet<>(shells));
@@ -163,7 +166,8 @@ public record Disk(
     }
 
     public Disk with(Map<String, File> others) {
-        return new Disk(allocation, storages, others, cuts, hostNames, shells, unnamedVolumes, unused, created);
+        return new Disk(
+                allocation, storages, others, cuts, hostNames, shells, unnamedVolumes, unused, created, unnamedByTask);
     }
 
     /** Whether it may have such a file where nobody looked. */

@@ -23,8 +23,7 @@ final class UnprovenRecovery implements Rule<GroupFacts> {
                 || facts.round.checkPassed()
                 || facts.job.substitutes().standIns()
                 || !data.mayHaveState()
-                || data.isKept().equals(Optional.of(false))
-                || data.written.stream().anyMatch(Traffic::hasAllRecords)) {
+                || data.isKept().equals(Optional.of(false))) {
             return;
         }
         Stream<String> signs = Stream.of(
@@ -32,10 +31,11 @@ final class UnprovenRecovery implements Rule<GroupFacts> {
                         data.atStop.stream(),
                         data.files.paths(Fate.MAYBE_LEFT_BEHIND).stream())
                 .flatMap(some -> some);
+        boolean keepsSome = data.isKept().isPresent() || data.written.stream().anyMatch(Traffic::hasAllRecords);
         // What one task has kept says nothing of the volume of another.
         List<String> paths = Stream.concat(
-                        data.emptyVolumes.stream().flatMap(one -> one.paths().stream()),
-                        data.isKept().isPresent() ? Stream.empty() : signs)
+                        data.unexplainedVolumes().stream().flatMap(one -> one.paths().stream()),
+                        keepsSome ? data.signsOfUnprovenTasks() : signs)
                 .toList();
         if (!paths.isEmpty()) {
             report.add(

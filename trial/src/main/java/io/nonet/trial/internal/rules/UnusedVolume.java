@@ -9,18 +9,15 @@ import io.nonet.observe.internal.FindingType;
 import io.nonet.trial.internal.facts.EmptyVolumes;
 import io.nonet.trial.internal.facts.GroupFacts;
 import io.nonet.trial.internal.round.Phrases;
-import io.nonet.trial.internal.round.RoundRecord.Traffic;
 
 /** A job that mounts a volume means to keep data there. Records and the user's check know better whether it does. */
 final class UnusedVolume implements Rule<GroupFacts> {
     @Override
     public void check(GroupFacts facts, Report report) {
-        boolean isSettled =
-                facts.round.checkPassed() || facts.data.written.stream().anyMatch(Traffic::hasAllRecords);
-        if (isSettled || facts.job.substitutes().standIns() || !facts.events.have(EventType.STARTED)) {
+        if (facts.round.checkPassed() || facts.job.substitutes().standIns() || !facts.events.have(EventType.STARTED)) {
             return;
         }
-        for (EmptyVolumes empty : facts.data.emptyVolumes) {
+        for (EmptyVolumes empty : facts.data.unexplainedVolumes()) {
             Origin task = facts.group.task(empty.task()).orElseThrow().origin();
             String text = "The volume at " + Phrases.some(empty.paths()) + " of task " + empty.task() + " stayed empty";
             if (!empty.instead().isEmpty()) {

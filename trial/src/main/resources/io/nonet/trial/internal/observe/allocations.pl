@@ -7,7 +7,7 @@
 #                                            "file PLACE STORAGE SIZE CHECKSUM KEY PATH TASK FOLDER SIGNS TIME" for each file in them
 #                                            that was written since SINCE;
 #                                            "cut PLACE FOLDER KEY" if it left out that key, and all that come later level by level;
-#                                            "unnamed PATH" for each volume of an image at which nothing else is mounted;
+#                                            "unnamed TASK PATH" for each volume of an image at which nothing else is mounted;
 #                                            "unused TASK PATH" for each place for the data of a task, if all of them are empty;
 #                                            "created TASK PATH" for each empty folder that a task has made in its container;
 #                                            "host TASK NAME" for each container, and "shell TASK" if a shell runs the task's program
@@ -330,7 +330,7 @@ sub volumes {
             my $is_unnamed = $source =~ m{/[0-9a-f]{64}/_data$};
             push @for_data, $point if !$is_unnamed && -d "$task->{root}$point";
             next if $seen{"$_->{device} $source"}++;
-            line('unnamed', $point) if $is_unnamed;
+            line('unnamed', $task->{name}, $point) if $is_unnamed;
             storage(place => $is_unnamed ? 'unnamed-volume' : 'volume', name => "mount $source", is_container => $is_unnamed,
                 folder => "$task->{root}$point", key => "$task->{name}:$point", shown => $point, task => $task->{name});
         }

@@ -150,6 +150,7 @@ class DiskReaderTest {
                 Set.of(),
                 Set.of(),
                 List.of(),
+                List.of(),
                 List.of());
         return DataLoss.of(new DiskRecord(
                 Map.of(ALLOCATION.id(), first),

@@ -28,6 +28,7 @@ public final class TestingDisks {
                 Set.of(),
                 Set.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -46,7 +47,8 @@ public final class TestingDisks {
                 Set.of(),
                 Set.of(),
                 List.of(new Disk.Folder("t", "/data")),
-                Stream.of(created).map(path -> new Disk.Folder("t", path)).toList());
+                Stream.of(created).map(path -> new Disk.Folder("t", path)).toList(),
+                List.of());
         return replaced(disk, disk);
     }
 

@@ -401,6 +401,7 @@ class RulesTest {
                 Set.of(),
                 volumes,
                 List.of(),
+                List.of(),
                 List.of());
         return replaced(disk, container("new"));
     }

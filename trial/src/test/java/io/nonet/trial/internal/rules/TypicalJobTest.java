@@ -114,6 +114,7 @@ class TypicalJobTest {
                 Set.of(),
                 Set.of(),
                 List.of(new Disk.Folder("t", "/data")),
+                List.of(),
                 List.of());
 
         assertThat(List.of(kept, both))
@@ -122,6 +123,38 @@ class TypicalJobTest {
                         .verdict()
                         .verdict())
                 .containsExactly(Verdict.PASSED, Verdict.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "t, empty, PASSED",
+        "t, unmounted, PASSED",
+        "app, empty, INCONCLUSIVE",
+        "app, unmounted, INCONCLUSIVE",
+        "app, missed, FAILED"
+    })
+    void recordsSpeakOnlyForTheVolumesOfTheirOwnTask(String task, String volume, Verdict expected) {
+        List<Disk.Folder> data = List.of(new Disk.Folder(task, "/data"));
+        boolean isMounted = !volume.equals("unmounted");
+        Disk disk = new Disk(
+                TestingDisks.container("old").allocation(),
+                Set.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Set.of(),
+                isMounted ? Set.of() : Set.of("/data"),
+                isMounted ? data : List.of(),
+                volume.equals("missed") ? List.of(new Disk.Folder(task, "/srv/db")) : List.of(),
+                isMounted ? List.of() : data);
+
+        JobTried result = drain(1).group("'Tasks':[{'Name':'t'},{'Name':'app'}]")
+                .lostWrites(0)
+                .disks(TestingDisks.replaced(disk, disk))
+                .with(Flag.RECOVERY)
+                .verdict();
+
+        assertThat(result.verdict()).isEqualTo(expected);
     }
 
     @Test
@@ -147,6 +180,7 @@ class TypicalJobTest {
                 Set.of(),
                 Set.of(),
                 List.of(new Disk.Folder("t", "/data")),
+                List.of(),
                 List.of());
 
         assertThat(FindingType.STRANDED_VOLUME.isIn(

@@ -106,6 +106,7 @@ class ClaimsTest {
                 Set.of(),
                 Set.of("/uploads"),
                 List.of(),
+                List.of(),
                 List.of());
         TestingRound round = new TestingRound(UPDATE)
                 .group(GROUP, TestingDisks.replaced(disk, TestingDisks.container("new")))
