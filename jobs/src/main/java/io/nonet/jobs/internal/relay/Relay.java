@@ -92,6 +92,8 @@ public final class Relay implements Dialer, AutoCloseable {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(25))
                     .atMost(LIMIT.multipliedBy(2))
+                    .failFast("interrupted while waiting for the relay", () -> Thread.currentThread()
+                            .isInterrupted())
                     .until(relay::answers);
             return relay;
         } catch (RuntimeException | Error e) {
