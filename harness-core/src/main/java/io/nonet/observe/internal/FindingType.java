@@ -254,8 +254,8 @@ public enum FindingType {
     CHANGE_NOT_CHECKED(
             Gravity.DOUBT,
             Accept.NO,
-            "The job has changed, but the run has not checked it: it was not rendered, or an accepted finding ended it early.",
-            "Add `--render` to a dry run, or mend what was accepted. Or [exclude](repository.md#exclude-files) the file, with a reason."),
+            "The job has changed, but the run has not checked it: it was not rendered, an accepted finding ended it early, or its file has dropped out of `nonet.yaml`.",
+            "Add `--render` to a dry run, mend what was accepted, or [list the file again](repository.md#a-job-that-has-dropped-out). Or [exclude](repository.md#exclude-files) the file, with a reason."),
     UNSUPPORTED(
             Gravity.DOUBT,
             Accept.YES,
@@ -756,6 +756,17 @@ public enum FindingType {
             case Finding.CAUSE -> Gravity.CAUSE;
             default -> usual.isFailure() ? Gravity.DETAIL : usual;
         };
+    }
+
+    /** Whether it is a failure that no slowness can explain: data or work is lost, split or doubled. Nothing excuses it, and no repeat replaces it. */
+    public static boolean violatesSafety(Finding finding) {
+        return gravityOf(finding) == Gravity.LOSS
+                || (WORK_REPEATED.matches(finding) && gravityOf(finding).isFailure());
+    }
+
+    /** Whether it has a finding that {@linkplain #violatesSafety violates safety}. */
+    public static boolean hasSafetyViolation(JobTried result) {
+        return result.findings().stream().anyMatch(FindingType::violatesSafety);
     }
 
     public static List<String> acceptableIds() {

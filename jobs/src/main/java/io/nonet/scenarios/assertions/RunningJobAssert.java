@@ -2,14 +2,20 @@ package io.nonet.scenarios.assertions;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
+import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.scenarios.workload.AllocationHealth;
+import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Assertions on the allocations of a job. */
 public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, RunningJob> {
@@ -21,9 +27,37 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
      * The job runs exactly this many allocations, and each of them passes all checks of the job's services in Consul. Allocations that Nomad
      * has told to stop do not count, though they may still be finishing their work. Nor do those on a machine that a {@code
      * MachineFault} has powered off. Of other failures Nomad and Consul learn only after some seconds.
+     *
+     * <p>It never waits for an allocation to get healthy. But it watches one that has not yet {@linkplain RunningJob#awaitHealthy stayed up}
+     * for the rest of that time, and fails if it does not.
      */
     public RunningJobAssert hasHealthyAllocations(int count) {
         isNotNull();
+        Uptime uptime = Uptime.forAssertion(actual.model(), actual.cluster().timeline());
+        AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(count, uptime));
+        if (unproven.get().isEmpty()) {
+            return this;
+        }
+        try {
+            Polling.await(
+                            "job " + actual.id() + " to stay healthy",
+                            uptime.limit().plus(Polling.SOON))
+                    .pollInterval(Duration.ofMillis(200))
+                    .pollInSameThread()
+                    .until(() -> {
+                        unproven.set(requireHealthyNow(count, uptime));
+                        return unproven.get().isEmpty();
+                    });
+        } catch (ConditionTimeoutException e) {
+            unproven.get()
+                    .map(actual.cluster().timeline().redaction()::apply)
+                    .ifPresent(lack -> failWithMessage("Expected job %s to stay healthy, but %s", actual.id(), lack));
+        }
+        return this;
+    }
+
+    /** Returns what the allocations have yet to prove. */
+    private Optional<String> requireHealthyNow(int count, Uptime uptime) {
         List<AllocationHealth> all = actual.health();
         long healthy = all.stream().filter(AllocationHealth::isHealthy).count();
         if (healthy != count) {
@@ -40,7 +74,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     "Expected job %s to have %d healthy allocations and to run no other, but it runs %d:%n%s",
                     actual.id(), count, running, listed(all, AllocationHealth::toString));
         }
-        return this;
+        return uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Whether an allocation is healthy by Nomad and Consul.
+ * Whether an allocation is healthy by Nomad and Consul at one moment. Only {@link RunningJob#awaitHealthy} shows that it stays up.
  *
  * @param shortcomings the reasons why it is not healthy; empty if it is
  */

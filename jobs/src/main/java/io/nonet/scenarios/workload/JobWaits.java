@@ -2,6 +2,7 @@ package io.nonet.scenarios.workload;
 
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.Deployment;
+import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.junit.Story;
 import io.nonet.topology.NodeSpec;
@@ -24,6 +25,7 @@ record JobWaits(RunningJob job) {
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     void deployed() {
+        Uptime uptime = Uptime.forWait(job.model(), job.cluster().timeline());
         StartWatch watch = watch();
         long version = job.nomad().jobs().read(job.id()).orElseThrow().version();
         Predicate<Allocation> isOfThisVersion =
@@ -32,7 +34,7 @@ record JobWaits(RunningJob job) {
                 "version " + version + " of job " + job.id() + " is deployed",
                 LONG_LIMIT.plus(new JobTimes(job.spec()).startLimit()),
                 () -> {
-                    Optional<String> problem = unhealthy(isOfThisVersion);
+                    Optional<String> problem = unhealthy(uptime, isOfThisVersion);
                     // Those of earlier versions may have failed, which says nothing about this one.
                     watch.look(isOfThisVersion);
                     // After the allocations: Nomad creates the deployment together with the first of them.
@@ -62,16 +64,18 @@ record JobWaits(RunningJob job) {
     }
 
     void healthy(List<NodeSpec> without) {
+        Uptime uptime = Uptime.forWait(job.model(), job.cluster().timeline());
         List<String> names = without.stream().map(NodeSpec::name).toList();
         await(
                 "job " + job.id() + " is healthy" + (names.isEmpty() ? "" : " without " + String.join(", ", names)),
-                RECOVERY_LIMIT,
-                () -> unhealthy(allocation -> !names.contains(allocation.nodeName())));
+                RECOVERY_LIMIT.plus(uptime.limit()),
+                () -> unhealthy(uptime, allocation -> !names.contains(allocation.nodeName())));
     }
 
     /** What is wrong, unless each group has its count of healthy allocations of the wanted kind, and Nomad wants no other to run. */
-    private Optional<String> unhealthy(Predicate<Allocation> isWanted) {
+    private Optional<String> unhealthy(Uptime uptime, Predicate<Allocation> isWanted) {
         List<AllocationHealth> all = job.health();
+        Optional<String> unproven = uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
         List<AllocationHealth> live = all.stream()
                 .filter(one -> one.allocation().desiredStatus().equals("run")
                         && Set.of("pending", "running")
@@ -82,7 +86,7 @@ record JobWaits(RunningJob job) {
                 ? !live.isEmpty() && newest(all).filter(isWanted).noneMatch(JobWaits::isDown)
                 : live.size() == count;
         return areEnough && live.stream().allMatch(one -> one.isHealthy() && isWanted.test(one.allocation()))
-                ? Optional.empty()
+                ? unproven.map(job.cluster().timeline().redaction()::apply)
                 : Optional.of("its allocations are:" + listed(all));
     }
 

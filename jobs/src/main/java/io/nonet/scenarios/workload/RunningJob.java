@@ -83,8 +83,9 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
     }
 
     /**
-     * Waits up to three minutes until the job has its count of allocations, and all are healthy. Nomad and Consul notice a failure only
-     * after some seconds, so after one use {@link #awaitHealthyWithout}.
+     * Waits until the job has its count of allocations, and all have stayed healthy: checks for {@code min_healthy_time}, and tasks for at
+     * least 12 s, too. The job gets three minutes besides that time. Nomad and Consul notice a failure only after some seconds, so after one
+     * use {@link #awaitHealthyWithout}.
      */
     public void awaitHealthy() {
         new JobWaits(this).healthy(List.of());
@@ -275,7 +276,7 @@ public record RunningJob(Cluster cluster, JobSpec spec, JobModel model) {
         new StartWatch(this, ignored -> {}).requireAlive();
     }
 
-    /** The running allocations whose services pass their checks. */
+    /** The running allocations whose services pass their checks at this moment. Only {@link #awaitHealthy} shows that they stay up. */
     public List<Allocation> healthy() {
         return health().stream()
                 .filter(AllocationHealth::isHealthy)

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
+import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -56,24 +58,35 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
         long start = now();
         RunningJob running =
                 step("run " + file.name(), () -> RunningJob.run(cluster, change.apply(file.parse(cluster.nomad()))));
-        step(
-                "wait until " + healthy + " allocations of " + running.id() + " are healthy",
-                () -> awaitHealthy(running, healthy));
+        step("wait until " + healthy + " allocations of " + running.id() + " are healthy", () -> await(
+                        healthy + " healthy allocations of " + running.id(), GET_HEALTHY)
+                .untilAsserted(() -> requireHealthy(running.health(), healthy)));
         measure("time-to-healthy", since(start), HEALTHY);
         return running;
     }
 
-    /** Waits until exactly this number of allocations runs, and all of them pass their checks. */
+    /** Waits until exactly this number of allocations runs, and all of them have been healthy for their {@code min_healthy_time}. */
     public void awaitHealthy(RunningJob job, int count) {
-        await(count + " healthy allocations of " + job.id(), GET_HEALTHY).untilAsserted(() -> {
-            List<AllocationHealth> all = job.health();
-            assertThat(all.stream().filter(AllocationHealth::isHealthy))
-                    .as("healthy allocations of %s", all)
-                    .hasSize(count);
-            assertThat(all.stream().map(AllocationHealth::allocation).filter(RunningJob::isMeantToRunAndDoes))
-                    .as("running allocations of %s", all)
-                    .hasSize(count);
-        });
+        Uptime uptime = Uptime.forScenario(job.model(), cluster.timeline());
+        await(count + " healthy allocations of " + job.id(), GET_HEALTHY.plus(uptime.limit()))
+                .untilAsserted(() -> {
+                    List<AllocationHealth> all = job.health();
+                    Optional<String> unproven =
+                            uptime.look(all, AllocationHealth::allocation, AllocationHealth::isHealthy);
+                    requireHealthy(all, count);
+                    if (unproven.isPresent()) {
+                        throw new AssertionError(unproven.get());
+                    }
+                });
+    }
+
+    private static void requireHealthy(List<AllocationHealth> all, int count) {
+        assertThat(all.stream().filter(AllocationHealth::isHealthy))
+                .as("healthy allocations of %s", all)
+                .hasSize(count);
+        assertThat(all.stream().map(AllocationHealth::allocation).filter(RunningJob::isMeantToRunAndDoes))
+                .as("running allocations of %s", all)
+                .hasSize(count);
     }
 
     /** Starts clients that request {@code /} from a service in Consul, and waits for enough answers. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
@@ -28,9 +29,14 @@ public final class TestingCluster implements AutoCloseable {
 
     /** @param folder gets the operator's certificate */
     public TestingCluster(Path folder) {
+        this(folder, System::nanoTime);
+    }
+
+    /** The same with a clock for the timeline. */
+    public TestingCluster(Path folder, LongSupplier nanos) {
         ClusterSecrets secrets = StandingCluster.secrets();
         start(secrets.of(Topology.nineNodes().nodes().get(0)), secrets.caCertificatePem());
-        cluster = StandingCluster.of(folder, node -> new TestingMachine(node, server.getPort()));
+        cluster = StandingCluster.of(folder, node -> new TestingMachine(node, server.getPort()), nanos);
     }
 
     private void start(Identity identity, String authority) {

@@ -44,6 +44,28 @@ class HopelessStartIT {
         assertThat(reason(cluster, job(500, "", ""))).contains("500", ANSWER);
     }
 
+    @Test
+    void aTaskThatCrashesAfterItsDeploymentHasSucceeded(Cluster cluster) {
+        JobFile job = new JobFile("shop.nomad", """
+                job "shop" {
+                  datacenters = ["dc1"]
+                  group "web" {
+                    update { min_healthy_time = "1s" }
+                    restart { delay = "1s" }
+                    task "web" {
+                      driver = "raw_exec"
+                      config {
+                        command = "sh"
+                        args    = ["-c", "sleep 4; echo %s; exit 1"]
+                      }
+                    }
+                  }
+                }
+                """.formatted(ANSWER));
+
+        assertThat(reason(cluster, job)).contains("does not start", ANSWER);
+    }
+
     private static String reason(Cluster cluster, JobFile job) {
         TrialResult result = Trial.of(job).against(Disturbance.KILLED_TASK).run(cluster);
 

@@ -220,4 +220,9 @@ public record GroupBlock(
                 .distinct()
                 .toList();
     }
+
+    /** That of its {@code update}, or else Nomad's default. */
+    public Duration minHealthyTime() {
+        return update.minHealthyTime().orElse(Strategy.MIN_HEALTHY_TIME);
+    }
 }

@@ -1,5 +1,6 @@
 package io.nonet.jobs.internal.relay;
 
+import io.nonet.cluster.internal.Waiting;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.Cluster;
@@ -88,12 +89,11 @@ public final class Relay implements Dialer, AutoCloseable {
         relay.port = port;
         try {
             relay.open(cluster, name);
-            Awaitility.await("an answer of Nonet's relay into the cluster")
-                    .pollDelay(Duration.ZERO)
+            Waiting.await("an answer of Nonet's relay into the cluster")
+                    
                     .pollInterval(Duration.ofMillis(25))
                     .atMost(LIMIT.multipliedBy(2))
-                    .failFast("interrupted while waiting for the relay", () -> Thread.currentThread()
-                            .isInterrupted())
+                    
                     .until(relay::answers);
             return relay;
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
@@ -137,21 +138,12 @@ public final class ShortTimers implements AutoCloseable {
     /** Restores the usual timers, also on an interrupted thread. */
     @Override
     public void close() {
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            if (isApplied) {
-                new Story(cluster.timeline())
+        if (isApplied) { Waiting.uninterruptibly(() -> new Story(cluster.timeline())
                         .step(
                                 "restore the clients' timers for templates",
                                 () -> restartAfter(client -> client.run(
                                         Polling.SOON,
                                         "cannot remove the short timers",
-                                        List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS))));
-            }
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+                                        List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS))))); }
     }
 }

@@ -185,6 +185,13 @@ final class FixTrials {
                 .distinct()
                 .collect(Collectors.joining(", "));
         TrialResult result = outcome.result();
+        List<JobTried> violations = known.results.values().stream()
+                .filter(one -> FindingType.hasSafetyViolation(one)
+                        && !result.disturbances().contains(one))
+                .toList();
+        if (!violations.isEmpty()) {
+            return outcome.with(withViolations(result, violations));
+        }
         if (failed.isEmpty() || !result.survived()) {
             return outcome;
         }
@@ -196,6 +203,23 @@ final class FixTrials {
                 result.warnings(),
                 result.substitutes(),
                 List.of(FindingType.INCONCLUSIVE.finding(reason))));
+    }
+
+    /** The safety violations of other trials take the place of this one's results. */
+    private static TrialResult withViolations(TrialResult result, List<JobTried> violations) {
+        Map<List<String>, JobTried> all = new LinkedHashMap<>();
+        Stream.concat(result.disturbances().stream(), violations.stream()).forEach(one -> all.put(key(one), one));
+        String reason =
+                (result.survived() ? "" : result.reason() + "\n") + "The same files did not survive another trial:"
+                        + violations.stream()
+                                .map(one -> "\n  - " + one.disturbance() + ": " + one.reason())
+                                .collect(Collectors.joining());
+        return new TrialResult(
+                Verdict.FAILED, reason, List.copyOf(all.values()), result.warnings(), result.substitutes(), List.of());
+    }
+
+    private static List<String> key(JobTried result) {
+        return List.of(result.disturbance(), Improvement.job(result));
     }
 
     /** The changes that have helped most so far, of which some may be needless. Any thread may ask. */
@@ -223,10 +247,13 @@ final class FixTrials {
         asked.all().forEach(one -> known.asked.add(one.label()));
         for (JobTried one : result.disturbances()) {
             known.results.merge(
-                    List.of(one.disturbance(), Improvement.job(one)),
+                    key(one),
                     one,
                     (old, now) -> Improvement.isConclusive(old)
-                                    && (!Improvement.isConclusive(now) || Improvement.isGraver(old, now))
+                                    && (!Improvement.isConclusive(now)
+                                            || Improvement.isGraver(old, now)
+                                            || (FindingType.hasSafetyViolation(old)
+                                                    && !FindingType.hasSafetyViolation(now)))
                             ? old
                             : now);
         }

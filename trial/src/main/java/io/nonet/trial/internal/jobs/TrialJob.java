@@ -7,6 +7,7 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
+import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
@@ -57,6 +58,8 @@ public final class TrialJob {
     /** The job that was submitted. It differs from {@link #running} for a launch of a periodic or parameterized job. */
     final RunningJob submitted;
 
+    final Uptime uptime;
+
     TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
         this.file = file.name();
         this.substitutes = planned.substitutes();
@@ -64,6 +67,7 @@ public final class TrialJob {
         this.running = new RunningJob(cluster, planned.spec(), planned.model());
         this.submitted = running;
         this.model = planned.model();
+        this.uptime = Uptime.forWait(model, cluster.timeline());
         this.startLimit = new JobTimes(planned.spec()).startLimit();
         this.groups = model.groups().stream()
                 .map(group -> Group.of(
@@ -83,6 +87,7 @@ public final class TrialJob {
         this.running = launch;
         this.submitted = job.submitted;
         this.model = job.model;
+        this.uptime = job.uptime;
         this.startLimit = job.startLimit;
         this.groups = job.groups.stream().map(group -> group.in(launch.id())).toList();
     }
@@ -163,6 +168,31 @@ public final class TrialJob {
         return groups.stream().anyMatch(group -> other.groups.stream().anyMatch(group::looksUp));
     }
 
+    /** The health of its allocations now. Each look counts towards their {@link Uptime}. */
+    List<AllocationHealth> health() {
+        List<AllocationHealth> health = running.health();
+        uptime.look(health, AllocationHealth::allocation, AllocationHealth::isHealthy);
+        return health;
+    }
+
+    /** What its instances that look healthy have yet to prove; empty if they have stayed up. */
+    Optional<String> unproven(List<AllocationHealth> health) {
+        return uptime.look(health, AllocationHealth::allocation, AllocationHealth::isHealthy);
+    }
+
+    /** Words if Nomad's deployment has refused an instance that runs, such as one that got healthy too late. */
+    Optional<String> refusedInstance() {
+        for (Allocation allocation : running.running()) {
+            Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
+            if (verdict != null && Boolean.FALSE.equals(verdict.healthy())) {
+                return Optional.of(
+                        "Nomad has marked " + Phrases.name(allocation)
+                                + " as unhealthy for good, since it was not healthy for its min_healthy_time before its healthy_deadline");
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Why not all instances are healthy; empty if they are, and no others run. A batch job must be over instead. */
     public Optional<String> shortcomings() {
         return shortcomings(allocation -> true, Map.of());
@@ -174,7 +204,7 @@ public final class TrialJob {
      * @param excused the groups that need only the instances that Nomad has placed
      */
     public Optional<String> shortcomings(Predicate<Allocation> counts, Map<Group, String> excused) {
-        return shortcomings(running.health(), counts, excused);
+        return shortcomings(health(), counts, excused);
     }
 
     /** The same for health that was read before. */

@@ -1,8 +1,12 @@
 package io.nonet.trial.internal.jobs;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.placement.ClosedPorts;
 import io.nonet.junit.Story;
@@ -10,7 +14,6 @@ import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
-import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.PlannedJob;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.scenarios.workload.RunningJob;
@@ -32,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -150,7 +154,7 @@ public final class TrialJobs {
     public List<AllocationHealth> health() {
         Map<String, AllocationHealth> byId = new LinkedHashMap<>();
         Stream.concat(all.stream(), others.stream())
-                .flatMap(job -> job.running.health().stream())
+                .flatMap(job -> job.health().stream())
                 .forEach(one ->
                         byId.merge(one.allocation().id(), one, (first, next) -> first.isHealthy() ? first : next));
         return List.copyOf(byId.values());
@@ -217,37 +221,66 @@ public final class TrialJobs {
     }
 
     /**
-     * Starts the jobs, and waits until they are healthy, or done if they are batch jobs.
+     * Starts the jobs, and waits until they have stayed up and are deployed, or are done if they are batch jobs.
      *
      * @param probes what Nonet's clients will ask
      * @return why a job does not start; empty if all did
      * @throws JobFileException if the cluster has no room for all jobs together
      */
     public Optional<String> start(Collection<ServiceProbe> probes) {
+        Map<TrialJob, StartWatch> watches = new LinkedHashMap<>();
         for (List<TrialJob> wave : waves(all, TrialJob::looksUp)) {
             wave.forEach(job -> story.step("run job " + job.id(), () -> RunningJob.run(cluster, job.spec())));
             for (TrialJob job : wave) {
-                Optional<String> problem = job.isBatch() ? awaitEnd(job) : awaitStart(job);
+                Optional<String> problem =
+                        job.isBatch() ? awaitEnd(job) : awaitStart(job, watches.computeIfAbsent(job, this::watch));
                 if (problem.isPresent()) {
-                    return Optional.of("Job " + job.id()
-                            + (job.isBatch() ? " does not complete: " : " does not start: ") + problem.get()
-                            + ClosedPorts.of(job.model).stream()
-                                    .map(sentence -> "\n" + sentence)
-                                    .collect(Collectors.joining()));
+                    return Optional.of(failedStart(job, problem.get()));
                 }
             }
         }
-        TrialJobs lasting = new TrialJobs(
-                cluster, all.stream().filter(job -> !job.isBatch()).toList());
-        Optional<String> problem = lasting.all.isEmpty()
+        return watches.isEmpty()
                 ? Optional.empty()
-                : lasting.awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY, probes);
-        return problem.map(words -> "The job does not stay healthy: " + words);
+                : new TrialJobs(cluster, List.copyOf(watches.keySet())).awaitDeployed(watches, probes);
     }
 
-    /** Call it between the start and a disturbance; see {@link #awaitDeploymentEnd}. */
-    public void awaitDeployments() {
-        all.stream().filter(job -> !job.deploymentMayHang() && !job.isBatch()).forEach(this::awaitDeploymentEnd);
+    private StartWatch watch(TrialJob job) {
+        return new StartWatch(job.running, words -> story.step(words, () -> {}));
+    }
+
+    private static String failedStart(TrialJob job, String problem) {
+        return "Job " + job.id() + (job.isBatch() ? " does not complete: " : " does not start: ") + problem
+                + ClosedPorts.of(job.model).stream()
+                        .map(sentence -> "\n" + sentence)
+                        .collect(Collectors.joining());
+    }
+
+    /** Waits until jobs that have looked healthy once have stayed up, and Nomad agrees. Returns why they have not. */
+    private Optional<String> awaitDeployed(Map<TrialJob, StartWatch> watches, Collection<ServiceProbe> probes) {
+        long now = cluster.timeline().nanos();
+        AtomicReference<String> givenUp = new AtomicReference<>();
+        Optional<String> problem =
+                awaitHealthy("all jobs are healthy and stay so", Waits.RECOVERY, probes, () -> now, job -> {
+                    try {
+                        requireNonNull(watches.get(job)).look();
+                    } catch (TaskEndedException e) {
+                        givenUp.set(failedStart(job, Story.reason(e)));
+                        throw new GivenUp(Story.reason(e));
+                    }
+                });
+        if (problem.isPresent()) {
+            return Optional.of(requireNonNullElse(givenUp.get(), "The job does not stay healthy: " + problem.get()));
+        }
+        for (TrialJob job : all) {
+            if (!job.deploymentMayHang()) {
+                awaitDeploymentEnd(job);
+            }
+            Optional<String> refusal = job.refusedInstance();
+            if (refusal.isPresent()) {
+                return Optional.of(failedStart(job, refusal.get()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Launches or dispatches a batch job if it needs that. Returns why it has not completed. */
@@ -281,8 +314,7 @@ public final class TrialJobs {
         }
     }
 
-    private Optional<String> awaitStart(TrialJob job) {
-        StartWatch watch = new StartWatch(job.running, words -> story.step(words, () -> {}));
+    private Optional<String> awaitStart(TrialJob job, StartWatch watch) {
         Duration limit = Collections.max(List.of(Waits.RECOVERY, job.startLimit));
         Outlook outlook =
                 new Outlook(job, any -> true, limit.plusSeconds(job.count()).plus(Polling.SOON));
@@ -295,7 +327,7 @@ public final class TrialJobs {
                             throw new JobFileException(
                                     job.file + ": Nomad cannot place " + group + " beside the other jobs: " + reason);
                         });
-                        List<AllocationHealth> health = job.running.health();
+                        List<AllocationHealth> health = job.health();
                         outlook.whyHopeless(health).ifPresent(words -> {
                             throw new GivenUp(words);
                         });
@@ -308,7 +340,7 @@ public final class TrialJobs {
     }
 
     /**
-     * Waits until all jobs are healthy, and stay so until their checks would have noticed a failure.
+     * Waits until all jobs are healthy, and stay so for their {@link Uptime} and until their checks would have noticed a failure.
      *
      * @param probes what Nonet's clients ask
      * @return what is still missing at the limit, or once Nomad has given a job up
@@ -321,35 +353,60 @@ public final class TrialJobs {
     /** The same for jobs that somebody has watched: the time since the last change counts. */
     public Optional<String> awaitHealthy(
             String what, Duration limit, Collection<ServiceProbe> probes, LongSupplier lastChange) {
+        return awaitHealthy(what, limit, probes, lastChange, job -> {});
+    }
+
+    /** @param whileUnhealthy gets a job each time that it lacks something */
+    private Optional<String> awaitHealthy(
+            String what,
+            Duration limit,
+            Collection<ServiceProbe> probes,
+            LongSupplier lastChange,
+            Consumer<TrialJob> whileUnhealthy) {
         Duration stableFor = all.stream()
                 .map(job -> job.stableTime(probes))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         Duration extended = limit.plus(workTime)
                 .plusSeconds(all.stream().mapToInt(TrialJob::count).sum());
+        List<String> unproven = new ArrayList<>();
+        Waits.Condition healthy = () -> {
+            unproven.clear();
+            List<String> missing = new ArrayList<>();
+            for (TrialJob job : all) {
+                List<AllocationHealth> health = job.running.health();
+                job.unproven(health).ifPresent(unproven::add);
+                job.shortcomings(health, any -> true, Map.of()).ifPresent(lack -> {
+                    missing.add(lack);
+                    whileUnhealthy.accept(job);
+                });
+            }
+            if (missing.isEmpty()) {
+                return Optional.empty();
+            }
+            if (all.stream().anyMatch(TrialJob::isGivenUp)) {
+                throw new GivenUp(String.join("; ", missing));
+            }
+            return Optional.of(String.join("; ", missing));
+        };
+        Waits.Proof stayedUp = new Waits.Proof(
+                Collections.max(all.stream().map(job -> job.uptime.limit()).toList()),
+                () -> unproven.stream().findFirst());
         try {
-            return waits.until(what, extended, stableFor, lastChange, () -> {
-                Optional<String> missing = all.stream()
-                        .flatMap(job -> job.shortcomings().stream())
-                        .reduce((some, more) -> some + "; " + more);
-                if (missing.isPresent() && all.stream().anyMatch(TrialJob::isGivenUp)) {
-                    throw new GivenUp(missing.get());
-                }
-                return missing;
-            });
+            return waits.until(what, extended, stableFor, lastChange, healthy, stayedUp);
         } catch (GivenUp e) {
             return Optional.of(Story.reason(e));
         }
     }
 
     /**
-     * Waits until the deployment of a healthy job has ended. Until then Nomad does not replace the unknown tasks of an unreachable client
+     * Waits until the deployment of a job that has stayed up has ended. Until then Nomad does not replace the unknown tasks of an unreachable client
      * ({@code updateByReschedulable} in {@code scheduler/reconcile_util.go} of Nomad 1.6.3), and the job would be blamed for it. Only warns
      * if the deployment goes on, since one with {@code health_check = "manual"} waits for an operator.
      */
     private void awaitDeploymentEnd(TrialJob job) {
-        Duration limit = new JobTimes(job.spec()).minHealthyTime().plus(Polling.SOON);
-        waits.until("the deployment of job " + job.id() + " has ended", limit, Waits.that(() -> job.running
+
+        waits.until("the deployment of job " + job.id() + " has ended", Polling.SOON, Waits.that(() -> job.running
                         .deployment()
                         .filter(deployment -> deployment.status().equals("running"))
                         .isEmpty()))

@@ -32,6 +32,15 @@ public record Waits(Timeline timeline) {
         Optional<String> missing();
     }
 
+    /**
+     * What must also be so when a wait ends, and only takes time.
+     *
+     * @param limit how much longer the wait may take for it, as long as its own condition holds
+     */
+    record Proof(Duration limit, Condition condition) {
+        static final Proof NONE = new Proof(Duration.ZERO, Optional::empty);
+    }
+
     /** A condition that needs no words besides those of its wait. */
     public static Condition that(BooleanSupplier holds) {
         return () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("");
@@ -49,28 +58,38 @@ public record Waits(Timeline timeline) {
      */
     public Optional<String> until(String what, Duration limit, Duration stableFor, Condition condition) {
         long now = timeline.nanos();
-        return until(what, limit, stableFor, () -> now, condition);
+        return until(what, limit, stableFor, () -> now, condition, Proof.NONE);
     }
 
     /** @param lastChange when somebody who has watched for longer last saw a change; the time since then counts as stable */
     Optional<String> until(
-            String what, Duration limit, Duration stableFor, LongSupplier lastChange, Condition condition) {
-        Duration total = limit.plus(stableFor);
+            String what,
+            Duration limit,
+            Duration stableFor,
+            LongSupplier lastChange,
+            Condition condition,
+            Proof proof) {
+        Duration total = limit.plus(stableFor).plus(proof.limit());
+        long overtime = proof.limit().isZero()
+                ? Long.MAX_VALUE
+                : timeline.nanos() + limit.plus(stableFor).toNanos();
         return new Story(timeline).await("wait until " + what, total, () -> {
-            Poll poll = new Poll(condition, stableFor, lastChange);
+            Poll poll = new Poll(condition, proof, stableFor, lastChange);
             try {
                 Polling.await(what, total.plus(PAUSE))
                         .pollInterval((count, last) -> count > QUICK_LOOKS && !limit.isZero() ? LATER_PAUSE : PAUSE)
                         .pollInSameThread()
                         .dontCatchUncaughtExceptions()
-                        .until(poll::holds);
-                return Optional.empty();
-            } catch (ConditionTimeoutException e) {
-                if (poll.unanswered) {
-                    throw new InconclusiveException(timedOut(what, total, poll.missing));
-                }
-                return poll.hasHeld ? Optional.empty() : Optional.of(poll.missing);
+                        .until(() -> poll.holds() || poll.lastMissing > overtime);
+            } catch (ConditionTimeoutException expected) {
+                // The poll knows what was missing.
             }
+            // What an interrupted look has missed says nothing about the job.
+            requireNotInterrupted();
+            if (poll.unanswered) {
+                throw new InconclusiveException(timedOut(what, total, poll.missing));
+            }
+            return poll.hasHeld ? Optional.empty() : Optional.of(poll.missing);
         });
     }
 
@@ -92,6 +111,13 @@ public record Waits(Timeline timeline) {
         }
     }
 
+    /** Throws an {@link InconclusiveException} if the thread is interrupted, which it then stays. */
+    public static void requireNotInterrupted() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InconclusiveException("interrupted");
+        }
+    }
+
     private static String timedOut(String what, Duration limit, String missing) {
         return "Nonet waited in vain for " + limit.toSeconds() + " s until " + what
                 + (missing.isEmpty() ? "" : ": " + missing);
@@ -99,6 +125,7 @@ public record Waits(Timeline timeline) {
 
     private final class Poll {
         private final Condition condition;
+        private final Proof proof;
         private final Duration stableFor;
         private final LongSupplier lastChange;
         private long lastMissing;
@@ -107,7 +134,8 @@ public record Waits(Timeline timeline) {
         private boolean unanswered;
         private boolean hasHeld;
 
-        Poll(Condition condition, Duration stableFor, LongSupplier lastChange) {
+        Poll(Condition condition, Proof proof, Duration stableFor, LongSupplier lastChange) {
+            this.proof = proof;
             this.lastChange = lastChange;
             this.condition = condition;
             this.stableFor = stableFor;
@@ -115,6 +143,11 @@ public record Waits(Timeline timeline) {
 
         boolean holds() {
             Optional<String> now = look();
+            if (now.isPresent()) {
+                lastMissing = timeline.nanos();
+            } else {
+                now = proof.condition().missing();
+            }
             if (now.isEmpty()) {
                 hasHeld = timeline.since(Math.max(lastMissing, lastChange.getAsLong()))
                                 .compareTo(stableFor)
@@ -122,9 +155,8 @@ public record Waits(Timeline timeline) {
                 return hasHeld;
             }
             missing = now.get();
-            lastMissing = timeline.nanos();
             if (!missing.isEmpty() && timeline.since(lastReport).compareTo(BETWEEN_REPORTS) > 0) {
-                lastReport = lastMissing;
+                lastReport = timeline.nanos();
                 String redacted = unanswered
                         ? "an agent does not answer yet"
                         : timeline.redaction().apply(missing);

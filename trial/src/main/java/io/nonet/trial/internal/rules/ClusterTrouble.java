@@ -2,8 +2,6 @@ package io.nonet.trial.internal.rules;
 
 import static io.nonet.observe.internal.FindingType.CHANGED_PORT;
 import static io.nonet.observe.internal.FindingType.CHECK_FAILED;
-import static io.nonet.observe.internal.FindingType.DATA_LEFT_BEHIND;
-import static io.nonet.observe.internal.FindingType.DATA_NOT_USED;
 import static io.nonet.observe.internal.FindingType.DEPENDENCY;
 import static io.nonet.observe.internal.FindingType.FAILED_REQUESTS;
 import static io.nonet.observe.internal.FindingType.GIVEN_UP;
@@ -12,7 +10,6 @@ import static io.nonet.observe.internal.FindingType.NOT_BACK;
 import static io.nonet.observe.internal.FindingType.OUTAGE;
 import static io.nonet.observe.internal.FindingType.REMOVED_SERVICE;
 import static io.nonet.observe.internal.FindingType.TEMPLATE_GAVE_UP;
-import static io.nonet.observe.internal.FindingType.WRITES_LOST;
 
 import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.internal.FindingType;
@@ -22,7 +19,6 @@ import io.nonet.trial.internal.facts.ReleaseFacts;
 import io.nonet.trial.internal.facts.RoundFacts;
 import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.JobRecord;
-import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Troubles;
 import java.util.List;
@@ -44,8 +40,9 @@ final class ClusterTrouble implements Rule<JobFacts> {
         Report ofCalm = Report.of(Rules.FAILURES, new JobFacts(new RoundFacts(calm.record), calmJob));
         boolean failsByItsFile = job.releases.stream().anyMatch(ReleaseFacts::failsByItsFile);
         List<Finding> explained = report.findings(Finding.FAILURE)
-                .filter(one ->
-                        !failsByItsFile && !stands(FindingType.of(one.id()).orElseThrow(), whole, calm, ofCalm))
+                .filter(one -> !failsByItsFile
+                        && !FindingType.violatesSafety(one)
+                        && !stands(FindingType.of(one.id()).orElseThrow(), whole, calm, ofCalm))
                 .toList();
         if (report.findings(Finding.FAILURE).allMatch(explained::contains)) {
             report.excuseAll(FindingType.CLUSTER_TROUBLE, Findings.excuse(troubles.words(), report.failures()));
@@ -63,9 +60,6 @@ final class ClusterTrouble implements Rule<JobFacts> {
             // Nonet has brought about what these follow from, and the rest is in a file.
             case GIVEN_UP, TEMPLATE_GAVE_UP -> true;
             case HANGS -> hasNoCheckRestart(whole) || !calm.explainsTheOutcome();
-            // No trouble elsewhere explains that an instance leaves its data behind, unless nothing else has moved it.
-            case WRITES_LOST, DATA_LEFT_BEHIND, DATA_NOT_USED ->
-                whole.impact().kind() != Kind.INDIRECT || !calm.explainsTheOutcome();
             // These are judged from requests, runs of the check and spans, and so from the calm part of those.
             case FAILED_REQUESTS, OUTAGE, CHECK_FAILED ->
                 ofCalm.findings(Finding.FAILURE).anyMatch(type::matches);

@@ -9,6 +9,7 @@ import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Writes;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Each instance of a store must have all records that it has acknowledged. */
 final class LostWrites implements Rule<GroupFacts> {
@@ -28,29 +29,41 @@ final class LostWrites implements Rule<GroupFacts> {
 
     private static Finding judge(Traffic some, Writes writes) {
         ServiceProbe probe = some.probe();
-        String subject = "Service " + probe.service() + " (" + probe.call().method() + "): ";
         if (writes.notRead().isPresent()) {
-            return FindingType.NOT_SHOWN.finding(subject + "Nonet could not read its writes back: "
+            return FindingType.NOT_SHOWN.finding(subject(probe) + "Nonet could not read its writes back: "
                     + writes.notRead().get() + ".");
         }
-        String counts = subject + Phrases.count(writes.acknowledged(), "write") + " acknowledged, "
-                + (writes.acknowledged() - writes.lost()) + " there";
-        if (writes.lost() == 0 && writes.notEverywhere() > 0) {
-            return FindingType.RECORDS_SPLIT.finding(counts + ", but " + writes.notEverywhere()
-                    + " only in some of its instances. A caller that asks another does not find them.");
-        }
-        if (writes.lost() == 0) {
-            boolean wasAway = probe.speaks(ServiceProbe.Protocol.WRITES)
-                    && !some.requests().failed().isEmpty();
-            return FindingType.WRITES.finding(counts + "."
-                    + (wasAway
-                            ? " Nobody could write for "
-                                    + Phrases.seconds(some.requests().silence()) + "."
-                            : ""));
-        }
-        String ifCache = writes.looksLikeACache()
-                ? " It is set up like a cache; if it is one, say so with --cache " + probe.service() + "."
+        boolean wasAway = probe.speaks(ServiceProbe.Protocol.WRITES)
+                && !some.requests().failed().isEmpty();
+        String away = wasAway
+                ? " Nobody could write for " + Phrases.seconds(some.requests().silence()) + "."
                 : "";
-        return FindingType.WRITES_LOST.finding(counts + ", " + writes.lost() + " lost." + ifCache);
+        return loss(probe, writes).orElseGet(() -> FindingType.WRITES.finding(counts(probe, writes) + "." + away));
+    }
+
+    /** Empty if no record was found missing. */
+    static Optional<Finding> loss(ServiceProbe probe, Writes writes) {
+        if (writes.lost() > 0) {
+            String ifCache = writes.looksLikeACache()
+                    ? " It is set up like a cache; if it is one, say so with --cache " + probe.service() + "."
+                    : "";
+            return Optional.of(
+                    FindingType.WRITES_LOST.finding(counts(probe, writes) + ", " + writes.lost() + " lost." + ifCache));
+        }
+        if (writes.notEverywhere() > 0) {
+            return Optional.of(
+                    FindingType.RECORDS_SPLIT.finding(counts(probe, writes) + ", but " + writes.notEverywhere()
+                            + " only in some of its instances. A caller that asks another does not find them."));
+        }
+        return Optional.empty();
+    }
+
+    private static String counts(ServiceProbe probe, Writes writes) {
+        return subject(probe) + Phrases.count(writes.acknowledged(), "write") + " acknowledged, "
+                + (writes.acknowledged() - writes.lost()) + " there";
+    }
+
+    private static String subject(ServiceProbe probe) {
+        return "Service " + probe.service() + " (" + probe.call().method() + "): ";
     }
 }

@@ -96,17 +96,27 @@ public final class Report {
         reason = Optional.of(why);
     }
 
-    /** The same, and nothing counts that blames the job. */
+    /** The same, and nothing counts that blames the job. But a safety violation stands, with the causes and the advice. */
     void excuseAll(FindingType type, String why) {
+        if (findings().stream().anyMatch(FindingType::violatesSafety)) {
+            if (excused.addAll(excusable(findings(Finding.FAILURE)))) {
+                add(type, why);
+            }
+            return;
+        }
         findings().stream().filter(one -> !one.kind().equals(Finding.NOTE)).forEach(excused::add);
         supersedesAdviceOf(Rule.class);
         leaveOpen(type, why);
     }
 
-    /** These failures do not count. The remark follows those that do. */
+    /** These failures do not count, unless they violate safety. The remark follows those that do. */
     void excuse(List<Finding> failures, String remark) {
-        excused.addAll(failures);
+        excused.addAll(excusable(failures.stream()));
         reason = Optional.of(failures() + "\n" + remark);
+    }
+
+    private static List<Finding> excusable(Stream<Finding> failures) {
+        return failures.filter(failure -> !FindingType.violatesSafety(failure)).toList();
     }
 
     public List<Finding> findings() {

@@ -8,16 +8,22 @@ import io.nonet.trial.internal.facts.Symptom;
 import io.nonet.trial.internal.facts.Symptoms;
 import io.nonet.trial.internal.facts.TaskEvents;
 import io.nonet.trial.internal.facts.TaskFacts;
+import io.nonet.trial.internal.round.Findings;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
 import io.nonet.trial.internal.round.Kind;
+import io.nonet.trial.internal.round.Limits;
+import io.nonet.trial.internal.round.ServiceProbe;
 import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.round.Writes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Applies some of the rules where nothing has disturbed a job. */
+/** Applies some of the rules where there is no record of a round. */
 public final class WithoutRound {
     private WithoutRound() {}
 
@@ -33,6 +39,19 @@ public final class WithoutRound {
             report.supersedes(TaskEnded.class, NotRestarted.class, VaultLogin.class);
         }
         return report.findings().stream().map(Finding::text).toList();
+    }
+
+    /** The records that these groups were seen to lose before a round broke off. */
+    public static List<Finding> lostWrites(List<Group> groups, Map<ServiceProbe, Writes> readings, Limits limits) {
+        List<Finding> found = new ArrayList<>();
+        for (Group group : groups) {
+            readings.forEach((probe, writes) -> {
+                if (probe.reaches(group) && !limits.caches().contains(probe.service())) {
+                    LostWrites.loss(probe, writes).ifPresent(loss -> found.add(Findings.at(group.origin(), loss)));
+                }
+            });
+        }
+        return List.copyOf(found);
     }
 
     /** What follows from the file alone: the changes that a failure during a drain or an update would lead to. */

@@ -2,8 +2,10 @@ package io.nonet.trial.internal.rules;
 
 import io.nonet.jobs.internal.model.TaskBlock;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.trial.internal.facts.CalmRound;
 import io.nonet.trial.internal.facts.WorkFacts;
 import io.nonet.trial.internal.round.Group;
+import io.nonet.trial.internal.round.RoundRecord;
 import java.util.Optional;
 
 /** Work was finished twice, or begun again although nothing called for that or the file forbids it. */
@@ -20,10 +22,21 @@ final class WorkRepeated implements Rule<WorkFacts> {
         report.supersedes(WorkFinished.class);
         if (work.owner().round.checkPassed()) {
             report.add(FindingType.WORK_REPEATED.excused(work.summary() + " Your check passed.", Optional.empty()));
+        } else if (work.finished() == work.count() && !isForbidden && hadTrouble(work.owner().round.record)) {
+            // Then something may have crashed after all, and the file allows another attempt.
+            report.add(
+                    FindingType.NOT_SHOWN,
+                    work.summary() + " Trouble of the host or the cluster may have interrupted it.");
         } else {
             report.add(FindingType.WORK_REPEATED, work.summary());
             report.add(FindingType.RUN_POLICY, why(work));
         }
+    }
+
+    private static boolean hadTrouble(RoundRecord round) {
+        return round.troubles()
+                .filter(troubles -> new CalmRound(round, troubles).explainsTheOutcome())
+                .isPresent();
     }
 
     private static String why(WorkFacts work) {

@@ -125,8 +125,11 @@ public final class ControlRun {
         return (early.verdict() == Verdict.FAILED ? "does not start: " : "could not be tried: ") + early.reason();
     }
 
-    /** A job's failure as it stands after the control. */
+    /** A job's failure as it stands after the control. That keeps no data, so it cannot excuse a safety violation. */
     public JobTried judge(JobTried failure) {
+        if (FindingType.hasSafetyViolation(failure)) {
+            return failure;
+        }
         Optional<String> doubt = doubt(failure.disturbance());
         Details details = failure.details().orElseThrow();
         List<Finding> findings = new ArrayList<>(details.findings());

@@ -95,7 +95,7 @@ final class JobsUnderLoad {
         Set<String> disturbed = ConcurrentHashMap.newKeySet();
         Clients clients = new Clients(cluster, jobs, disturbed::contains);
         try {
-            jobs.awaitDeployments();
+
             Disks disks = new Disks(cluster, jobs, request.looksAtFiles() && !jobs.areBatchJobs());
             Duration timeout = request.limits().requestTimeout();
             Limits limits = request.limits()

@@ -12,6 +12,7 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.trial.internal.disturb.Disturber;
 import io.nonet.trial.internal.facts.Tolerance;
+import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Phrases;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Records the results of one cluster. On a version that was never tested, failures first wait for their {@link ControlRun}. */
@@ -83,8 +85,9 @@ final class ResultLog {
      * @param mayFail which requests to a verdict's job may fail
      */
     void add(List<Disturbance> round, List<JobTried> verdicts, Function<JobTried, String> mayFail) {
-        if (mayPutOff && verdicts.stream().anyMatch(one -> FindingType.CLUSTER_TROUBLE.isIn(one))) {
-            round.forEach(one -> putOff(one, "the host was too busy"));
+        Optional<String> trouble = reasonToRepeat(verdicts);
+        if (mayPutOff && trouble.isPresent()) {
+            round.forEach(one -> putOff(one, trouble.get()));
             return;
         }
         Disturbance first = round.get(0);
@@ -121,6 +124,35 @@ final class ResultLog {
         }
     }
 
+    /** What trouble has spoilt in a round. Empty if nothing, or if a failure of any job stands: a repeat must not replace that. */
+    static Optional<String> reasonToRepeat(List<JobTried> verdicts) {
+        if (verdicts.stream().anyMatch(result -> result.verdict() == Verdict.FAILED)) {
+            return Optional.empty();
+        }
+        return verdicts.stream()
+                .filter(FindingType.CLUSTER_TROUBLE::isIn)
+                .map(JobTried::reason)
+                .findFirst();
+    }
+
+    /** Keeps an attempt in the report that gets no result of its own. */
+    void keepAttempt(Disturbance disturbance, String reason) {
+        story.warn("An attempt at " + disturbance.label() + " was inconclusive, and does not count. " + reason);
+    }
+
+    /** Takes a round that broke off after it had seen safety violations. The jobs without any get its ending. */
+    void addBrokenOff(
+            TrialJobs jobs, List<Disturbance> round, Ending ending, Function<TrialJob, List<Finding>> violations) {
+        List<JobTried> verdicts = new ArrayList<>();
+        for (TrialJob job : jobs.all) {
+            List<Finding> own = violations.apply(job);
+            String reason = own.stream().map(finding -> finding.text() + "\n").collect(Collectors.joining())
+                    + "Then the round broke off: " + ending.reason();
+            verdicts.add(result(job, round.get(0), own.isEmpty() ? ending : new Ending(Verdict.FAILED, reason), own));
+        }
+        add(round, verdicts, any -> Tolerance.words(Disturber.of(round).impact(), request.limits(), List.of()));
+    }
+
     /** Takes the ending of a round that has shown nothing about the jobs. */
     void addInVain(TrialJobs jobs, Disturbance disturbance, Ending ending) {
         if (mayPutOff && ending.verdict() != Verdict.UNSUPPORTED) {
@@ -135,7 +167,8 @@ final class ResultLog {
 
     private void putOff(Disturbance disturbance, String why) {
         String what = "will be repeated without other clusters";
-        story.step(disturbance.label() + " " + what + ": " + why, () -> place.passesOver(disturbance, what));
+        keepAttempt(disturbance, why);
+        story.step(disturbance.label() + " " + what, () -> place.passesOver(disturbance, what));
     }
 
     private void finish(Disturbance disturbance, List<JobTried> verdicts) {
@@ -143,6 +176,7 @@ final class ResultLog {
         for (JobTried result : verdicts) {
             if (untested.isPresent()
                     && result.verdict() == Verdict.FAILED
+                    && !FindingType.hasSafetyViolation(result)
                     && Disturber.of(disturbance).hasControl()) {
                 story.step(result.disturbance() + ", " + Phrases.verdict(result) + "; a control follows", () -> {});
                 suspected.add(result);
@@ -161,18 +195,22 @@ final class ResultLog {
     private static List<JobTried> forAll(
             TrialJobs jobs, Disturbance disturbance, Ending ending, List<Finding> findings) {
         return jobs.all.stream()
-                .map(job -> new JobTried(
-                        disturbance.label(),
-                        ending.verdict(),
-                        ending.reason(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        Optional.of(new Details(job.id(), job.file, List.of(), List.of(), findings, List.of()))))
+                .map(job -> result(job, disturbance, ending, findings))
                 .toList();
+    }
+
+    private static JobTried result(TrialJob job, Disturbance disturbance, Ending ending, List<Finding> findings) {
+        return new JobTried(
+                disturbance.label(),
+                ending.verdict(),
+                ending.reason(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(new Details(job.id(), job.file, List.of(), List.of(), findings, List.of())));
     }
 
     /** A skipped disturbance has a result of its own if it was asked for by name. Else all results say that they do not cover it. */

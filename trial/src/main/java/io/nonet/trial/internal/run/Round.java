@@ -53,6 +53,8 @@ import java.util.stream.Collectors;
 /** One disturbance, or several at once: makes sure that the jobs work, disturbs them, waits until they are back, and records what happened. */
 final class Round {
 
+    final List<Disturbance> disturbances;
+
     private final Setup setup;
     private final String label;
     private final Disturber disturber;
@@ -68,6 +70,7 @@ final class Round {
 
     Round(Setup setup, List<Disturbance> disturbances, Disturber disturber, Random random) {
         this.setup = setup;
+        this.disturbances = disturbances;
         this.label = label(disturbances);
         this.disturber = disturber;
         this.impact = disturber.impact();
@@ -114,6 +117,7 @@ final class Round {
      * @throws RuntimeException or an {@link AssertionError} if the cluster or Nonet failed
      */
     RoundRecord run() {
+        setup.clients().forgetReadings();
         Map<Group, List<Disk>> disks = switchVersions(setup.disks().readAndTrace());
         if (impact.stopsInstances()) {
             setup.disks().watchStops();

@@ -3,6 +3,7 @@ package io.nonet.trial.internal.run;
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
+import io.nonet.observe.Observation.JobTried.Finding;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.Disturbance;
@@ -13,13 +14,16 @@ import io.nonet.trial.internal.disturb.Setup;
 import io.nonet.trial.internal.disturb.ShortTimers;
 import io.nonet.trial.internal.disturb.VersionSwitch;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
+import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.Dependency;
 import io.nonet.trial.internal.round.Kind;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.RoundJson;
 import io.nonet.trial.internal.round.RoundRecord;
 import io.nonet.trial.internal.round.Trait;
+import io.nonet.trial.internal.rules.WithoutRound;
 import io.nonet.trial.internal.verdict.Recovery;
 import io.nonet.trial.internal.verdict.RoundJudge;
 import java.time.Duration;
@@ -118,7 +122,7 @@ final class Rounds {
         return prepare(rollback, inVain);
     }
 
-    /** Plays the release or the rollback. Only one that is wanted gets a result. */
+    /** Plays the release or the rollback. Only one that is wanted, or has violated safety, gets a result. */
     private Optional<Played> switchVersions(
             Disturbance one, List<Disturbance> wanted, Function<Consumer<Ending>, Optional<Round>> prepare) {
         boolean isWanted = wanted.contains(one);
@@ -127,7 +131,7 @@ final class Rounds {
             place.begins(List.of(one));
         }
         Optional<Played> played = prepare.apply(inVain).flatMap(round -> play(round, inVain));
-        played.filter(any -> isWanted).ifPresent(own -> add(List.of(one), own));
+        played.filter(own -> isWanted || own.violatesSafety()).ifPresent(own -> add(List.of(one), own));
         return played;
     }
 
@@ -146,9 +150,12 @@ final class Rounds {
         Optional<Played> played = prepare(List.of(disturbance), inVain::add)
                 .filter(round -> !skipsForLackOfDependencies(disturbance))
                 .flatMap(round -> playAndUndo(disturbance, round, inVain::add));
-        if ((!inVain.isEmpty() || played.filter(Played::isSpoilt).isPresent())
-                && repeats > 0
-                && cluster.timeStalled().compareTo(stalled) > 0) {
+        Optional<String> spoilt = inVain.stream()
+                .map(Ending::reason)
+                .findFirst()
+                .or(() -> played.map(Played::verdicts).flatMap(ResultLog::reasonToRepeat));
+        if (spoilt.isPresent() && repeats > 0 && cluster.timeStalled().compareTo(stalled) > 0) {
+            log.keepAttempt(disturbance, spoilt.get());
             String why = "since this computer's connection to the cluster was interrupted";
             story.step("repeat " + disturbance.label() + ", " + why, () -> {});
             place.passesOver(disturbance, "will be repeated, " + why);
@@ -179,7 +186,7 @@ final class Rounds {
         return played;
     }
 
-    /** Only a round of its own shows which disturbance a job has noticed. */
+    /** Only a round of its own shows which disturbance a job has noticed. But a safety violation may not come again, so it counts for all. */
     private void runTogether(List<Disturbance> disturbances) {
         List<String> reasons = new ArrayList<>();
         Consumer<Ending> inVain = ending -> reasons.add("the shared round shows nothing: " + ending.reason());
@@ -191,8 +198,8 @@ final class Rounds {
         Optional<Played> played = play(round.get(), inVain);
         played.flatMap(shared -> Recovery.whatTouched(shared.record()))
                 .ifPresent(words -> reasons.add("in the shared round " + words));
-        if (reasons.isEmpty()) {
-            add(disturbances, played.orElseThrow());
+        if (reasons.isEmpty() || played.filter(Played::violatesSafety).isPresent()) {
+            played.ifPresent(shared -> add(disturbances, shared));
             return;
         }
         String why = cluster.timeline().redaction().apply(reasons.get(0));
@@ -268,28 +275,42 @@ final class Rounds {
     }
 
     private record Played(RoundRecord record, List<JobTried> verdicts) {
-        boolean isSpoilt() {
-            return verdicts.stream()
-                    .flatMap(one -> one.details().stream())
-                    .flatMap(details -> details.findings().stream())
-                    .anyMatch(FindingType.CLUSTER_TROUBLE::matches);
+        boolean violatesSafety() {
+            return verdicts.stream().anyMatch(FindingType::hasSafetyViolation);
         }
     }
 
-    /** Runs a round, keeps its record, and judges that. Empty if the cluster or Nonet failed, which {@code inVain} is told. */
+    /**
+     * Runs a round, keeps its record, and judges that. Empty if the cluster or Nonet failed. Then {@code inVain} is told, unless the round had
+     * seen a safety violation, which is recorded as its result.
+     */
     private Optional<Played> play(Round round, Consumer<Ending> inVain) {
         hasDisturbed = true;
+        Function<TrialJob, List<Finding>> violations =
+                job -> WithoutRound.lostWrites(job.groups, setup.clients().readings(), setup.limits());
         try {
             RoundRecord played = round.run();
+            Waits.requireNotInterrupted();
+            errors.requireCompleteAnswers();
+            List<JobTried> verdicts = RoundJudge.verdicts(played);
+            violations = job -> verdicts.get(jobs.all.indexOf(job)).findings().stream()
+                    .filter(FindingType::violatesSafety)
+                    .toList();
             Optional<RoundRecord> withStops = round.withStops(played);
             RoundRecord record = withStops.orElse(played);
             errors.requireCompleteAnswers();
             cluster.timeline().record(RoundJson.write(record, cluster.timeline().redaction()));
             areBack = Recovery.areBack(record) && withStops.isEmpty();
-            return Optional.of(new Played(record, RoundJudge.verdicts(record)));
+            return Optional.of(
+                    new Played(record, withStops.map(RoundJudge::verdicts).orElse(verdicts)));
         } catch (RuntimeException | AssertionError e) {
             areBack = false;
-            inVain.accept(errors.notTheJobsFault(e));
+            Ending ending = errors.notTheJobsFault(e);
+            if (jobs.all.stream().map(violations).allMatch(List::isEmpty)) {
+                inVain.accept(ending);
+            } else {
+                log.addBrokenOff(jobs, round.disturbances, ending, violations);
+            }
             return Optional.empty();
         }
     }
@@ -304,7 +325,7 @@ final class Rounds {
         jobs.start(setup.clients().probes()).ifPresent(problem -> {
             throw new InconclusiveException("The jobs were started again after the last disturbance. " + problem);
         });
-        jobs.awaitDeployments();
+
         setup.disks().read();
         setup.clients().forgetWrites();
     }

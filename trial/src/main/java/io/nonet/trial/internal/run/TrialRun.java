@@ -17,6 +17,7 @@ import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.jobs.InconclusiveException;
+import io.nonet.trial.internal.jobs.Waits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,6 +158,8 @@ public final class TrialRun {
                     true,
                     Substitutes.NONE);
         }
+        // Watches and clean-ups pass over what an interrupt has cut short.
+        Waits.requireNotInterrupted();
         place.ends(
                 part.results().isEmpty() && part.ending().isEmpty()
                         ? new Ending(Verdict.VACUOUS, "No disturbance got its result on this cluster.")
@@ -170,6 +173,7 @@ public final class TrialRun {
      * @param deciding the parts whose early endings count
      */
     private TrialResult result(List<Part> parts, List<Part> deciding) {
+        Waits.requireNotInterrupted();
         Timeline first = parts.get(0).timeline();
         Function<Part, Stream<JobTried>> results =
                 part -> part.results().stream().map(one -> ResultLog.notCovering(agenda.skipped(), one));

@@ -93,7 +93,7 @@ public final class Clients implements AutoCloseable {
     private final Map<ServiceProbe, StoreService> withRecords = new LinkedHashMap<>();
 
     /** The worst reading of each of these in this round so far. */
-    private final Map<ServiceProbe, Writes> midway = new HashMap<>();
+    private final Map<ServiceProbe, Writes> readings = new HashMap<>();
     /** The probes of the services that are not slow, with the clients that could keep a connection. */
     private final Map<ServiceProbe, KeptClients.Connector> connectors = new LinkedHashMap<>();
 
@@ -321,8 +321,7 @@ public final class Clients implements AutoCloseable {
                                     .orElse(List.of()),
                             Optional.ofNullable(withRecords.get(probe))
                                     .map(store -> readBack(store, !failing.containsKey(probe)))
-                                    .map(last ->
-                                            midway.getOrDefault(probe, last).worse(last)),
+                                    .map(last -> readings.merge(probe, last, Writes::worse)),
                             Optional.ofNullable(stores.refused.get(probe)),
                             senders.get(probe) instanceof PacedSender);
                 })
@@ -332,8 +331,18 @@ public final class Clients implements AutoCloseable {
     /** Reads the records back in the middle of a round, if any have copies. What is missing now counts at its end. */
     public void compareCopies() {
         if (withRecords.values().stream().anyMatch(StoreService::hasCopies)) {
-            withRecords.forEach((probe, store) -> midway.merge(probe, readBack(store, true), Writes::worse));
+            withRecords.forEach((probe, store) -> readings.merge(probe, readBack(store, true), Writes::worse));
         }
+    }
+
+    /** The worst reading of each service's records in this round so far. */
+    public Map<ServiceProbe, Writes> readings() {
+        return Map.copyOf(readings);
+    }
+
+    /** Call it when a round begins. */
+    public void forgetReadings() {
+        readings.clear();
     }
 
     private Writes readBack(StoreService store, boolean hopeful) {
@@ -354,7 +363,6 @@ public final class Clients implements AutoCloseable {
 
     /** Begins a round, and sets how often the clients ask in it. */
     public void prepareFor(Impact impact) {
-        midway.clear();
         throttle.setFullRate(impact.kind() == Kind.GRACEFUL);
     }
 

@@ -10,6 +10,8 @@ import static io.nonet.trial.testing.TestingTrials.drainNeeds;
 import static io.nonet.trial.testing.TestingTrials.fails;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.observe.Verdict;
+import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.trial.internal.run.Selection;
 import io.nonet.trial.internal.run.TrialRequest;
@@ -86,6 +88,22 @@ class FixSearchTest {
         assertThat(kept(fix((text, any) -> text.contains("delay") ? UNKNOWN : fails("delay"))))
                 .isEmpty();
         assertThat(trials.done).hasSize(3);
+    }
+
+    @Test
+    void aLuckyLastTrialDoesNotHideTheWritesThatTheSameFilesHaveLost() {
+        World world = (text, disturbance) -> {
+            if (disturbance.equals(KILL) || trials.done.size() > 2) {
+                return SURVIVES;
+            }
+            return new TestingTrials.Fared(
+                    Verdict.FAILED, "writes-lost", text.contains("delay") ? 1 : 60, List.of("delay"));
+        };
+
+        TrialResult last = fix(world).after().orElseThrow().result();
+
+        assertThat(last.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(last.findings("writes-lost")).hasSize(1);
     }
 
     private FoundChanges fix(World world) {

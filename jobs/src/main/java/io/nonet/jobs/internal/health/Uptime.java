@@ -1,0 +1,219 @@
+package io.nonet.jobs.internal.health;
+
+import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
+import io.nonet.client.nomad.TaskState.Event;
+import io.nonet.jobs.internal.model.EventType;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Strategy;
+import io.nonet.observe.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether the allocations of a job that look healthy have also stayed up. Thread-safe.
+ *
+ * <p>As in a Nomad deployment, tasks must run and checks must pass for {@code min_healthy_time} without a break. That also holds where Nomad
+ * has no deployment. Since that time may be shorter than the life of a crashing task, tasks must also run for {@link #SHORTEST_RUN}, and
+ * outlive their earlier crashes.
+ */
+public final class Uptime {
+    /** Nomad's default {@code min_healthy_time}, and 2 s for a client to report a crash at its end. */
+    private static final Duration SHORTEST_RUN = Strategy.MIN_HEALTHY_TIME.plusSeconds(2);
+    /** A task that crashes less often is not waited for. */
+    private static final Duration LONGEST_LOOP = Duration.ofSeconds(30);
+
+    private final JobModel job;
+    private final Timeline timeline;
+    private final Duration shortestRun;
+    /** How long to watch checks that Nomad had accepted before the first look. */
+    private final Duration recheck;
+
+    private final Map<Run, Long> runningSince = new HashMap<>();
+    private final Map<String, Long> passingSince = new HashMap<>();
+    private boolean hasLooked;
+
+    /** One life of a task. A restart between two looks makes another. */
+    private record Run(
+            String allocation,
+            String task,
+            int restarts,
+            @Nullable Instant startedAt) {}
+
+    private Uptime(JobModel job, Timeline timeline, Duration shortestRun, Duration recheck) {
+        this.job = job;
+        this.timeline = timeline;
+        this.shortestRun = shortestRun;
+        this.recheck = recheck;
+    }
+
+    /** For a start or a recovery. Checks have no history, so it watches them even after a deployment. */
+    public static Uptime forWait(JobModel job, Timeline timeline) {
+        return new Uptime(job, timeline, SHORTEST_RUN, Strategy.MIN_HEALTHY_TIME);
+    }
+
+    /** Takes Nomad's word for the checks of an allocation that it has marked as healthy, unless a task has restarted. */
+    public static Uptime forAssertion(JobModel job, Timeline timeline) {
+        return new Uptime(job, timeline, SHORTEST_RUN, Duration.ZERO);
+    }
+
+    /** The same where the cluster is under test and not the job, so that a short {@code min_healthy_time} is enough. */
+    public static Uptime forScenario(JobModel job, Timeline timeline) {
+        return new Uptime(job, timeline, Duration.ZERO, Duration.ZERO);
+    }
+
+    /** The longest time that a healthy allocation may need to prove itself. */
+    public Duration limit() {
+        return job.groups().stream().map(GroupBlock::minHealthyTime).reduce(LONGEST_LOOP, Uptime::longer);
+    }
+
+    /**
+     * Notes the current state of all allocations of the job.
+     *
+     * @return what one that looks healthy has yet to prove; empty if all of those have stayed up, and for a batch job
+     */
+    public synchronized <T> Optional<String> look(
+            List<T> states, Function<T, Allocation> allocationOf, Predicate<T> looksHealthy) {
+        List<Allocation> all = states.stream().map(allocationOf).toList();
+        List<Allocation> healthy =
+                states.stream().filter(looksHealthy).map(allocationOf).toList();
+        passingSince.keySet().retainAll(healthy.stream().map(Allocation::id).toList());
+        List<String> unproven = new ArrayList<>();
+        for (GroupBlock group : job.isBatch() ? List.<GroupBlock>of() : job.groups()) {
+            for (Allocation allocation : all) {
+                if (!allocation.taskGroup().equals(group.name())) {
+                    continue;
+                }
+                // The time of a task also counts while its checks do not pass yet.
+                List<String> lacks = lookAtTasks(group, allocation, all);
+                if (healthy.contains(allocation)) {
+                    unproven.addAll(lacks);
+                    lookAtChecks(group, allocation).ifPresent(unproven::add);
+                }
+            }
+        }
+        hasLooked = true;
+        return unproven.stream().findFirst();
+    }
+
+    private List<String> lookAtTasks(GroupBlock group, Allocation allocation, List<Allocation> all) {
+        Map<String, TaskState> lasting = new TreeMap<>(allocation.taskStates());
+        group.tasks().stream().filter(task -> !task.lasts()).forEach(task -> lasting.remove(task.name()));
+        List<String> lacks = new ArrayList<>();
+        lasting.forEach((task, state) -> {
+            String subject = "task " + task + " of " + allocation.name() + " on " + allocation.nodeName();
+            if (!state.state().equals("running")) {
+                lacks.add(subject + " does not run" + lastExit(state));
+                return;
+            }
+            Run run = new Run(allocation.id(), task, state.restarts(), state.startedAt());
+            Duration up = timeline.since(runningSince.computeIfAbsent(run, this::startOf));
+            Duration needed = longer(group.minHealthyTime(), toRuleOutCrashes(allocation, task, state, all));
+            if (up.compareTo(needed) < 0) {
+                lacks.add(subject + " has run for " + shortOf(up, needed) + lastExit(state));
+            }
+        });
+        return lacks;
+    }
+
+    /** The client's clock may differ from ours, so it counts only for the time before the first look. */
+    private long startOf(Run run) {
+        Instant start = run.startedAt();
+        Duration age = hasLooked || start == null ? Duration.ZERO : Duration.between(start, timeline.instant());
+        return timeline.nanos() - longer(age, Duration.ZERO).toNanos();
+    }
+
+    private Duration toRuleOutCrashes(Allocation allocation, String task, TaskState state, List<Allocation> all) {
+        List<Duration> crashes = new ArrayList<>();
+        for (Allocation other : all) {
+            TaskState own = other.taskStates().get(task);
+            if (own != null
+                    && other.name().equals(allocation.name())
+                    && Objects.equals(other.jobVersion(), allocation.jobVersion())) {
+                crashes.addAll(livesUntilCrash(own));
+            }
+        }
+        crashes.removeIf(life -> life.compareTo(LONGEST_LOOP) >= 0);
+        if (crashes.size() > 1) {
+            return longer(
+                    shortestRun,
+                    Collections.min(List.of(Collections.max(crashes).multipliedBy(2), LONGEST_LOOP)));
+        }
+        // A template may restart a sound task every few seconds, as under a trial's shortened timers.
+        boolean followsTemplate = crashes.isEmpty()
+                && state.events().stream()
+                                .filter(EventType.TEMPLATE_RESTART::matches)
+                                .count()
+                        > 1;
+        return followsTemplate ? Duration.ZERO : shortestRun;
+    }
+
+    /** How long a task ran each time before it ended by itself. */
+    private static List<Duration> livesUntilCrash(TaskState state) {
+        List<Duration> lives = new ArrayList<>();
+        Instant start = null;
+        for (Event event : state.events()) {
+            Instant time = event.time();
+            boolean wasKilled = EventType.EXIT_BY_SIGKILL.matches(event) && !EventType.OUT_OF_MEMORY.matches(event);
+            if (EventType.STARTED.matches(event)) {
+                start = time;
+            } else if (wasKilled || EventType.TOLD_TO_END.matches(event)) {
+                start = null;
+            } else if (EventType.EXIT.matches(event) && start != null && time != null) {
+                lives.add(Duration.between(start, time));
+                start = null;
+            }
+        }
+        return lives;
+    }
+
+    private Optional<String> lookAtChecks(GroupBlock group, Allocation allocation) {
+        if (group.lastingServices().stream()
+                .allMatch(service -> service.checks().isEmpty())) {
+            return Optional.empty();
+        }
+        Duration needed = group.minHealthyTime();
+        Duration known =
+                !hasLooked && wasAccepted(allocation) ? longer(needed.minus(recheck), Duration.ZERO) : Duration.ZERO;
+        Duration passing =
+                timeline.since(passingSince.computeIfAbsent(allocation.id(), id -> timeline.nanos() - known.toNanos()));
+        return passing.compareTo(needed) >= 0
+                ? Optional.empty()
+                : Optional.of("the checks of " + allocation.name() + " on " + allocation.nodeName()
+                        + " have passed for " + shortOf(passing, needed));
+    }
+
+    private static boolean wasAccepted(Allocation allocation) {
+        Allocation.DeploymentHealth verdict = allocation.deploymentStatus();
+        return verdict != null
+                && Boolean.TRUE.equals(verdict.healthy())
+                && allocation.taskStates().values().stream().allMatch(task -> task.restarts() == 0);
+    }
+
+    private static String shortOf(Duration time, Duration needed) {
+        return time.toSeconds() + " s of the required " + Math.max(1, needed.toSeconds()) + " s";
+    }
+
+    private static String lastExit(TaskState state) {
+        return EventType.EXIT
+                .lastIn(state)
+                .map(exit -> " (it last ended with " + exit.displayMessage() + ")")
+                .orElse("");
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+}
