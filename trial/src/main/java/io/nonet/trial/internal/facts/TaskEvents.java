@@ -3,6 +3,7 @@ package io.nonet.trial.internal.facts;
 import static java.util.Objects.requireNonNullElse;
 
 import io.nonet.client.nomad.Allocation;
+import io.nonet.client.nomad.TaskState;
 import io.nonet.client.nomad.TaskState.Event;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.round.Group;
@@ -124,12 +125,20 @@ public record TaskEvents(Group group, List<TaskEvent> all) {
             Duration life = Duration.between(started.getOrDefault(task, Instant.EPOCH), one.time());
             if (one.is(EventType.STARTED)) {
                 started.put(task, one.time());
-            } else if (one.is(EventType.EXIT) && isFailure(one) && life.compareTo(SHORT_LIFE) < 0) {
+            } else if (one.is(EventType.EXIT)
+                    && isFailure(one)
+                    && (life.compareTo(SHORT_LIFE) < 0 || hasLostItsStart(one))) {
                 shortLives.merge(task, 1, Integer::sum);
             }
         }
         return shortLives.values().stream().anyMatch(times -> times >= SHORT_LIVES)
                 || firstNotRestarted().stream().anyMatch(one -> one.is(EventType.UNRECOVERABLE));
+    }
+
+    /** Nomad keeps ten events of a task, which three lives can exceed. Then the other two decide. */
+    private static boolean hasLostItsStart(TaskEvent exit) {
+        TaskState state = exit.allocation().taskStates().get(exit.task());
+        return state != null && state.events().indexOf(exit.event()) == 0;
     }
 
     /** How long a task ran each time that it started, and then ended by itself or was restarted by its template or its check. */

@@ -14,6 +14,8 @@ import io.nonet.scenarios.workload.Answered;
 import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.trial.internal.round.CheckRecord;
 import io.nonet.trial.internal.round.DiskRecord;
+import io.nonet.trial.internal.round.ExampleRound;
+import io.nonet.trial.internal.round.ExampleRound.Flag;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.GroupRecord;
 import io.nonet.trial.internal.round.Impact;
@@ -111,6 +113,17 @@ class BusyHostTest {
                 .filteredOn(finding -> finding.kind().equals(Finding.FAILURE))
                 .map(Finding::id)
                 .containsExactly("changed-port");
+    }
+
+    @Test
+    void threeQuickCrashesCountAlthoughNomadHasDroppedTheFirstStart() {
+        ExampleRound round = new ExampleRound(Kind.CRASH)
+                .events("other Received, ".repeat(9) + "t Terminated=2"
+                        + ", t Restarting, t Started, t Terminated=2".repeat(2)
+                        + ", t Not Restarting, t Alloc Unhealthy, t Killing");
+
+        assertThat(verdict(round.with(Flag.UNHEALTHY, Flag.TROUBLE).record()).verdict())
+                .isEqualTo(Verdict.FAILED);
     }
 
     private static JobTried verdict(RoundRecord round) {
