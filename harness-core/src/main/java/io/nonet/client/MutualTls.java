@@ -18,6 +18,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
+import okhttp3.CipherSuite;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.OkHttpClient;
@@ -73,7 +75,7 @@ public final class MutualTls {
         return new MutualTls(
                 OkHttpClients.oneAttempt()
                         .sslSocketFactory(context(credentials).getSocketFactory(), credentials)
-                        .connectionSpecs(List.of(ConnectionSpec.RESTRICTED_TLS))
+                        .connectionSpecs(List.of(chaChaFirst()))
                         // One call per connection: a cut connection fails only one call, and no reader thread is
                         // needed.
                         .protocols(List.of(Protocol.HTTP_1_1))
@@ -102,6 +104,16 @@ public final class MutualTls {
     public static KeyManager presenting(Identity identity) {
         OwnCertificate own = OwnCertificate.of(identity);
         return presenting(() -> own);
+    }
+
+    /** Java's AES-GCM is fast only once the optimizing compiler has got to it, which the command and short tests never see. */
+    private static ConnectionSpec chaChaFirst() {
+        List<CipherSuite> usual = Objects.requireNonNull(ConnectionSpec.RESTRICTED_TLS.cipherSuites());
+        return new ConnectionSpec.Builder(ConnectionSpec.RESTRICTED_TLS)
+                .cipherSuites(usual.stream()
+                        .sorted(Comparator.comparing(suite -> !suite.javaName().contains("CHACHA20")))
+                        .toArray(CipherSuite[]::new))
+                .build();
     }
 
     /** A client with a connection pool of its own, so that one node's dead connections can be dropped alone. */

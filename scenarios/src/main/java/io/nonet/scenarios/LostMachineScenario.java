@@ -120,6 +120,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
         String name = system.agent().title();
         raft.recordLeader(step("wait until one of the other machines leads " + name, () -> await(
                         "a leader of " + name, raft.electionTime().twice())
+                .pollInterval(RaftStory.PRECISION)
                 .until(() -> system.leader(others), others::contains)));
         long led = now();
         WriteTraffic traffic = raft.writeThrough(others, RaftStory.CALL_TIMEOUT);

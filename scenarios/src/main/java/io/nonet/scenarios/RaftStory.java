@@ -42,6 +42,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     /** For a restarted server to read its log and to catch up with the leader. */
     static final Duration RESTARTS_WITHIN = Duration.ofMinutes(1);
 
+    /** Of the measured time of an election. */
+    static final Duration PRECISION = Duration.ofMillis(25);
+
     private static final int ENOUGH_WRITES = 20;
     /** For each server that is cut off. An attempt ends with a refusal or a timeout. */
     private static final int ENOUGH_ATTEMPTS = 5;
@@ -282,6 +285,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
      */
     private long awaitElection(String step, List<NodeSpec> others, long oldTerm, Injection fault, Bound bound) {
         NodeSpec newLeader = step(step, () -> await("a leader that " + listed(others) + " agree on", bound.twice())
+                .pollInterval(PRECISION)
                 .until(() -> system.leader(others), others::contains));
         long elected = now();
         measure("election-time", Duration.ofNanos(elected - fault.orderedAt()), bound);
@@ -291,9 +295,10 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     NodeSpec awaitAgreedLeader(Bound bound) {
-        return step(
-                "wait until all servers agree on a leader",
-                () -> await("a leader that all servers agree on", bound.twice()).until(system::leader, leader -> true));
+        return step("wait until all servers agree on a leader", () -> await(
+                        "a leader that all servers agree on", bound.twice())
+                .pollInterval(PRECISION)
+                .until(system::leader, leader -> true));
     }
 
     void measureWriteOutage(WriteTraffic traffic, Injection fault, Bound election) {

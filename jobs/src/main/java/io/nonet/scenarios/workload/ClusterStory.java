@@ -71,7 +71,7 @@ public interface ClusterStory {
         story().measure(name, value, bound);
     }
 
-    /** A wait that checks every 25 ms until the limit, and ignores agents that do not answer; see {@link Polling#await}. */
+    /** A wait that checks until the limit, and ignores agents that do not answer; see {@link Polling#await}. */
     default ConditionFactory await(String alias, Duration limit) {
         return Polling.await(alias, limit);
     }
