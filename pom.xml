@@ -591,7 +591,6 @@
                 <artifactId>spotless-maven-plugin</artifactId>
                 <version>3.0.0</version>
                 <configuration>
-                    <skip>${skipChecks}</skip>
                     <java>
                         <palantirJavaFormat>
                             <version>2.80.0</version>
@@ -606,6 +605,9 @@
                         <goals>
                             <goal>check</goal>
                         </goals>
+                        <configuration>
+                            <skip>${skipChecks}</skip>
+                        </configuration>
                     </execution>
                 </executions>
             </plugin>

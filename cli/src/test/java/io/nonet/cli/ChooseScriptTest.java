@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code .ci/choose} in a repository with the tests {@code T0IT} to {@code T11IT}, which take 15 minutes each, in two lanes. */
 class ChooseScriptTest {
-    
 
     private ScriptFolder scripts;
 
@@ -130,8 +128,6 @@ class ChooseScriptTest {
         assertThat(shell(".ci/choose nonsense")).isEqualTo(64);
         assertThat(scripts.said()).contains("nonsense");
     }
-
-    
 
     /** The reason for each test. */
     private Map<String, String> choose(String arguments) throws IOException, InterruptedException {

@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
-import java.nio.file.Path;
 import static io.nonet.cli.TestSources.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -34,7 +34,8 @@ class ClusterTestsTest {
         assertThat(Files.readAllLines(ROOT.resolve("cluster-tests/durations.tsv")))
                 .allMatch(line -> line.matches("\\d+\t\\S+\t(alone|commands|scenarios|trials-[12])"))
                 .map(line -> line.split("\t", -1)[1])
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(classes().stream(), examples().stream()).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(classes().stream(), examples().stream()).toList());
     }
 
     @Test
@@ -58,11 +59,8 @@ class ClusterTestsTest {
 
     @Test
     void eachPatternOfCiMatchesATest() throws IOException {
-        List<String> tests = new ArrayList<>(List.of(
-                "hosts/newcomer",
-                "hosts/debian",
-                "-"));
-tests.addAll(examples());
+        List<String> tests = new ArrayList<>(List.of("hosts/newcomer", "hosts/debian", "-"));
+        tests.addAll(examples());
         classes().forEach(name -> tests.add(name.replace("io.nonet.", "")));
 
         assertThat(rules().stream().flatMap(rule -> rule.stream().skip(1)))

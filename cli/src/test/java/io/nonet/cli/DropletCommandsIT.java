@@ -1,11 +1,11 @@
 package io.nonet.cli;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,7 +29,7 @@ class DropletCommandsIT {
             life.isSeen();
             life.isBrokenAndMended();
             life.passesScenarios("node-drain: 7 passed");
-life.triesAJob();
+            life.triesAJob();
             life.refusesScenarioWithContainers();
             calls = cloud.fake.served().size();
             life.isRemoved();

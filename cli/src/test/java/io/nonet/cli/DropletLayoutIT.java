@@ -1,13 +1,13 @@
 package io.nonet.cli;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The layout {@code three} with ACLs, on droplets that are containers behind the fake API. */

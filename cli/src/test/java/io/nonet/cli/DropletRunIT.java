@@ -1,14 +1,14 @@
 package io.nonet.cli;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.command.ExitCode;
 import io.nonet.digitalocean.fake.Distance;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command that launches droplets for its own run leaves none, however it ends. The droplets are containers behind the fake API. */

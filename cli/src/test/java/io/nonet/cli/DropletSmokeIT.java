@@ -1,10 +1,11 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.extension.ExtendWith;
+
 import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a small cluster on droplets, which are containers behind the fake API. */
@@ -15,7 +16,8 @@ class DropletSmokeIT {
         try (TestingCloud cloud = new TestingCloud("smoke", folder)) {
             DropletLife life = new DropletLife(cloud.nonet, "droplets-smoke");
 
-            assertThat(life.launches("--layout three --region sgp1 --ttl 10m").output()).contains("--run droplets-smoke-");
+            assertThat(life.launches("--layout three --region sgp1 --ttl 10m").output())
+                    .contains("--run droplets-smoke-");
             life.isReady();
             life.isNamedByALocalLaunch();
             life.losesPower("node-2");

@@ -85,7 +85,7 @@ class ReleasedCommandsTest {
     @Test
     void documentedCommandLinesAreStillAccepted() throws IOException {
         List<String> refused = new ArrayList<>();
-CommandLine parser = program.parserOfAll();
+        CommandLine parser = program.parserOfAll();
         for (String line : ReleasedLines.read("command-lines.txt")) {
             String[] words = WORD.matcher(line)
                     .results()

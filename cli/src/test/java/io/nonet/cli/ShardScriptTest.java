@@ -1,16 +1,18 @@
 package io.nonet.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Files;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+
 import io.nonet.cli.command.ExitCode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Tests {@code cluster-tests/shard} with a build that reports each class as a file in the folder {@code fates} says. */
 class ShardScriptTest {
     private ScriptFolder scripts;
@@ -18,7 +20,8 @@ class ShardScriptTest {
     @BeforeEach
     void makeARepository(@TempDir Path folder) throws Exception {
         scripts = new ScriptFolder(folder);
-        for (String own : List.of("cluster-tests/shard", "cluster-tests/run", "cluster-tests/outcomes", "images/host.sh")) {
+        for (String own :
+                List.of("cluster-tests/shard", "cluster-tests/run", "cluster-tests/outcomes", "images/host.sh")) {
             scripts.copy(own);
         }
         scripts.script("cluster-tests/prepare", "#!/bin/sh\n");
@@ -32,16 +35,21 @@ class ShardScriptTest {
                     { cat "fates/$test" 2>/dev/null || echo '<testsuite tests="1" errors="0"></testsuite>'; } >"$reports/TEST-io.$test.xml"
                 done
                 """);
-        assertThat(new ProcessBuilder("git", "init", "-q", folder.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("git", "init", "-q", folder.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "<testsuite tests=\"2\" errors=\"1\"></testsuite>",
-        "<testsuite tests=\"2\" skipped=\"1\"></testsuite>",
-        "<testsuite tests=\"0\"></testsuite>",
-        "<testsuite tests=\"2\"><testcase",
-        ""})
+    @ValueSource(
+            strings = {
+                "<testsuite tests=\"2\" errors=\"1\"></testsuite>",
+                "<testsuite tests=\"2\" skipped=\"1\"></testsuite>",
+                "<testsuite tests=\"0\"></testsuite>",
+                "<testsuite tests=\"2\"><testcase",
+                ""
+            })
     void goesOnWithWhatHasNotPassed(String report) throws Exception {
         scripts.script("fates/BIT", report);
         assertThat(shard("one")).isOne();

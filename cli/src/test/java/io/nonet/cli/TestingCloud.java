@@ -1,14 +1,14 @@
 package io.nonet.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.Distance;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class TestingCloud implements AutoCloseable {
 
     TestingCloud(String name, Path folder, Distance distance) {
         sharePackedPrograms(folder);
-Clock clock = Clock.systemUTC();
+        Clock clock = Clock.systemUTC();
         hardware = ContainerDroplets.start(name + "-" + ProcessHandle.current().pid(), clock);
         hardware.setDistance(distance);
         fake = FakeDigitalOcean.start(clock, FakeBehavior.brisk(), hardware, 0);

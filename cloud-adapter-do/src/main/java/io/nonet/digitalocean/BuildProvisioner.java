@@ -58,8 +58,10 @@ final class BuildProvisioner implements Provisioner {
         return existing.place();
     }
 
-@Override
-public Optional<String> region(String cluster) { return existing.region(cluster); }
+    @Override
+    public Optional<String> region(String cluster) {
+        return existing.region(cluster);
+    }
 
     @Override
     public Addresses reserve(Topology topology, Lease lease) {

@@ -101,13 +101,16 @@ public final class DropletProvisioner implements Provisioner, AutoCloseable {
 
     @Override
     public Place place() {
-        return new Place("digitalocean", Set.of()); }
+        return new Place("digitalocean", Set.of());
+    }
 
-@Override
-public Optional<String> region(String cluster) { return state(cluster).read().map(DropletCluster::region); }
+    @Override
+    public Optional<String> region(String cluster) {
+        return state(cluster).read().map(DropletCluster::region);
+    }
 
-@Override
-public Addresses reserve(Topology topology, Lease lease) {
+    @Override
+    public Addresses reserve(Topology topology, Lease lease) {
         Launch planned = requireLaunch();
         Quote quote = planned.quote();
         LaunchPlan plan = quote.plan();

@@ -128,7 +128,8 @@ public record LaunchPlan(
             throw new EnvironmentUnusableException(
                     "The account is limited to " + limit + " droplets and has " + used + "; " + needed
                             + " more are needed.",
-                    (needed > 3 && limit - used >= 3 ? "Launch only three, with --layout three. Or delete" : "Delete") + " some, or ask DigitalOcean for a higher limit (cloud.digitalocean.com, Settings).");
+                    (needed > 3 && limit - used >= 3 ? "Launch only three, with --layout three. Or delete" : "Delete")
+                            + " some, or ask DigitalOcean for a higher limit (cloud.digitalocean.com, Settings).");
         }
     }
 

@@ -1,7 +1,5 @@
 package io.nonet.digitalocean;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +19,7 @@ import io.nonet.digitalocean.api.Pauses;
 import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.docker.EngineConnection;
 import io.nonet.docker.Labels;
 import io.nonet.topology.NodeSpec;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the fake's droplets that are containers: creates them, logs in, switches them off and on, and removes them. */

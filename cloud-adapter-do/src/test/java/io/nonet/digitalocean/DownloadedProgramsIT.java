@@ -1,7 +1,5 @@
 package io.nonet.digitalocean;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +12,7 @@ import io.nonet.digitalocean.fake.ContainerDroplets;
 import io.nonet.digitalocean.fake.FakeBehavior;
 import io.nonet.digitalocean.fake.FakeDigitalOcean;
 import io.nonet.digitalocean.fake.FakePublisher;
+import io.nonet.digitalocean.fake.NeedsContainerDroplets;
 import io.nonet.digitalocean.setup.DownloadedPrograms;
 import io.nonet.digitalocean.ssh.OperatorKey;
 import io.nonet.digitalocean.ssh.SshAccess;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lets a droplet download programs from a local copy of the publishers' sites, and check them. */

@@ -59,9 +59,11 @@ public interface Provisioner {
     Optional<ProvisionedCluster> find(String cluster);
 
     /** The provider's region of a cluster, such as {@code sgp1}; empty if it has none. */
-default Optional<String> region(String cluster) { return Optional.empty(); }
+    default Optional<String> region(String cluster) {
+        return Optional.empty();
+    }
 
-/** About how many US dollars a cluster has cost until then; empty if it costs nothing, or does not exist. */
+    /** About how many US dollars a cluster has cost until then; empty if it costs nothing, or does not exist. */
     default Optional<BigDecimal> cost(String cluster, Instant until) {
         return Optional.empty();
     }

@@ -50,7 +50,7 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     private static final String DISK = "disk";
 
     /** Linux's default of {@code gc_thresh3}. */
-private static final int USUAL_NEIGHBOURS = 1024;
+    private static final int USUAL_NEIGHBOURS = 1024;
 
     /** Nine machines write about 0.3 GiB in their first minutes. */
     private static final long MIN_FREE_BYTES = 1L << 30;
@@ -109,7 +109,8 @@ private static final int USUAL_NEIGHBOURS = 1024;
                         Stream.of(kernel(engine, needsOverlay), capabilities(topology, process), diskSpace(engine)))
                 .orElseGet(() -> Stream.of(KERNEL, CAPABILITIES, DISK)
                         .map(subject -> Requirement.unknown(subject, NOT_ON_THIS_HOST)));
-        return Stream.concat(Stream.concat(ofEngine, ofHost), neighbours(topology).stream()).toList();
+        return Stream.concat(Stream.concat(ofEngine, ofHost), neighbours(topology).stream())
+                .toList();
     }
 
     /** All containers share the kernel's ARP table, in which each node has each other one. Empty if the cluster fits. */
@@ -117,16 +118,22 @@ private static final int USUAL_NEIGHBOURS = 1024;
         String subject = "ARP table";
         int nodes = topology.nodes().size();
         int needed = nodes * (nodes + 3);
-        String setting = engineProcess().isPresent() ? text(root.resolve("proc/sys/net/ipv4/neigh/default/gc_thresh3")) : "";
+        String setting =
+                engineProcess().isPresent() ? text(root.resolve("proc/sys/net/ipv4/neigh/default/gc_thresh3")) : "";
         boolean isKnown = setting.matches("\\d{1,10}");
         long limit = isKnown ? Long.parseLong(setting) : USUAL_NEIGHBOURS;
         if (needed <= limit) {
             return Optional.empty();
         }
-        String problem = nodes + " nodes need about " + needed + " entries in the ARP table of the engine's host, which "
-                + (isKnown ? "holds " : "by default holds ") + limit + ". Beyond that, the kernel drops packets.";
-        String remedy = "Launch fewer nodes, or run this there: sudo sysctl net.ipv4.neigh.default.gc_thresh3=" + 2 * needed;
-        return Optional.of(isKnown ? Requirement.missing(subject, problem, remedy) : Requirement.unknown(subject, problem + " " + remedy));
+        String problem = nodes + " nodes need about " + needed
+                + " entries in the ARP table of the engine's host, which " + (isKnown ? "holds " : "by default holds ")
+                + limit + ". Beyond that, the kernel drops packets.";
+        String remedy =
+                "Launch fewer nodes, or run this there: sudo sysctl net.ipv4.neigh.default.gc_thresh3=" + 2 * needed;
+        return Optional.of(
+                isKnown
+                        ? Requirement.missing(subject, problem, remedy)
+                        : Requirement.unknown(subject, problem + " " + remedy));
     }
 
     /** The {@code /proc} folder of an engine that runs as root on this host; empty for one in a virtual machine or elsewhere. */
@@ -154,7 +161,9 @@ private static final int USUAL_NEIGHBOURS = 1024;
                 .map(NodeSpec::name)
                 .collect(Collectors.joining(", "));
         List<String> warnings = new ArrayList<>(deviceWarnings(topology));
-neighbours(topology).filter(table -> table.state() == Requirement.State.UNKNOWN).ifPresent(table -> warnings.add(table.found()));
+        neighbours(topology)
+                .filter(table -> table.state() == Requirement.State.UNKNOWN)
+                .ifPresent(table -> warnings.add(table.found()));
         if (!mighty.isEmpty()) {
             warnings.add("Tasks on " + mighty + " may be privileged or have further capabilities, as the topology asks."
                     + " These rights apply to the kernel of the engine's host, so run only jobs that you trust.");

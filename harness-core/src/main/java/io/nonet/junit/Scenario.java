@@ -1,12 +1,12 @@
 package io.nonet.junit;
 
-import org.junit.jupiter.api.Tag;
 import io.nonet.cluster.Capability;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 
 /** Describes a test class that is a scenario, for {@code nonet scenario list}. Used together with {@link NonetTest}. Its tests have the tag {@code scenario}. */
 @Target(ElementType.TYPE)

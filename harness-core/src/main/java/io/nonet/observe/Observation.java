@@ -107,7 +107,9 @@ public sealed interface Observation {
             requireNonNull(region, "region");
         }
 
-        public Placed(String where, List<String> lacks) { this(where, lacks, Optional.empty()); }
+        public Placed(String where, List<String> lacks) {
+            this(where, lacks, Optional.empty());
+        }
     }
 
     /**

@@ -77,7 +77,9 @@ class PreflightTest {
 
         write("proc/sys/net/ipv4/neigh/default/gc_thresh3", "1024\n");
         preflight().check(Topology.builder().nomadClients(24).build());
-        assertThatExceptionOfType(EnvironmentUnusableException.class).isThrownBy(() -> preflight().check(large)).withMessageContaining("gc_thresh3");
+        assertThatExceptionOfType(EnvironmentUnusableException.class)
+                .isThrownBy(() -> preflight().check(large))
+                .withMessageContaining("gc_thresh3");
 
         write("proc/sys/net/ipv4/neigh/default/gc_thresh3", "4096\n");
         preflight().check(large);

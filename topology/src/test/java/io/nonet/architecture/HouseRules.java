@@ -49,8 +49,12 @@ public final class HouseRules {
     public static final ArchRule nothingSleeps = noClasses().should().callMethodWhere(calls(Thread.class, "sleep"));
 
     @ArchTest
-    public static final ArchRule everyWaitEndsAtAnInterrupt = noClasses().that().doNotHaveFullyQualifiedName("io.nonet.cluster.internal.Waiting")
-        .should().dependOnClassesThat().haveFullyQualifiedName("org.awaitility.Awaitility");
+    public static final ArchRule everyWaitEndsAtAnInterrupt = noClasses()
+            .that()
+            .doNotHaveFullyQualifiedName("io.nonet.cluster.internal.Waiting")
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("org.awaitility.Awaitility");
 
     @ArchTest
     public static final ArchRule timeComesFromAClock = noClasses()

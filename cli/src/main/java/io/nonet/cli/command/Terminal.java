@@ -36,8 +36,9 @@ public final class Terminal {
     private static final int OUTPUT = 1;
     private static final int ERRORS = 2;
 
-/** By the numbers of their streams. */
-private static final List<String> TERMINAL_PROPERTIES = List.of("nonet.terminal.input", "nonet.terminal", "nonet.terminal.errors");
+    /** By the numbers of their streams. */
+    private static final List<String> TERMINAL_PROPERTIES =
+            List.of("nonet.terminal.input", "nonet.terminal", "nonet.terminal.errors");
     /** A wrapped line would take up two lines of the screen, and the next drawing would start in the wrong one. */
     private static final String NO_WRAP = "\u001b[?7l";
 
@@ -247,8 +248,10 @@ private static final List<String> TERMINAL_PROPERTIES = List.of("nonet.terminal.
 
     /** Asks the start script, and else Linux. {@code System.console()} cannot tell one stream from another, and is never null since Java 22. */
     private static boolean isTerminal(int stream) {
-        if (Boolean.getBoolean(TERMINAL_PROPERTIES.get(stream))) { return true; }
-Path link = Path.of("/proc/self/fd", Integer.toString(stream));
+        if (Boolean.getBoolean(TERMINAL_PROPERTIES.get(stream))) {
+            return true;
+        }
+        Path link = Path.of("/proc/self/fd", Integer.toString(stream));
         try {
             String target = Files.readSymbolicLink(link).toString();
             return List.of("/dev/pts/", "/dev/tty", "/dev/console").stream().anyMatch(target::startsWith);

@@ -44,9 +44,9 @@ final class CloudLaunch extends CommandOptions {
     private static final Duration SHORTEST_LIFETIME = Duration.ofMinutes(10);
 
     /** The part of the shortest lifetime that the checks and the question may take. */
-private static final Duration TO_ACCEPT = Duration.ofMinutes(2);
+    private static final Duration TO_ACCEPT = Duration.ofMinutes(2);
 
-/** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
+    /** The most decimal places of a price. With an exponent such as 999999999 it would be too long to print. */
     private static final int MOST_DIGITS = 9;
 
     @Option(names = "--region", paramLabel = "REGION", description = "On DigitalOcean: the region, such as sgp1.")
@@ -177,8 +177,11 @@ private static final Duration TO_ACCEPT = Duration.ofMinutes(2);
                 accepted,
                 operator,
                 requireNonNull(setUp, "a launch without a quote"));
-        context.terminal().say("Creating the droplets. From any computer, this removes them: ./nonet down --on digitalocean --run " + accepted.plan().run());
-Map<String, String> images = Map.of("digitalocean", accepted.image());
+        context.terminal()
+                .say(
+                        "Creating the droplets. From any computer, this removes them: ./nonet down --on digitalocean --run "
+                                + accepted.plan().run());
+        Map<String, String> images = Map.of("digitalocean", accepted.image());
         return new Launch(context, droplets, images, quote.plan().topology(), left, limit, keep, command);
     }
 

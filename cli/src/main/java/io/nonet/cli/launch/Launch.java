@@ -132,10 +132,14 @@ public record Launch(
         RepeatedWork ticks = RepeatedWork.start(Duration.ofSeconds(1), List.of(() -> {
             Duration sinceStart = record.timeline().since(0);
             // A launch that is refused at once shows no table.
-            if (sinceStart.toSeconds() >= 2 && !interruptible.handler.isEnding() && !interruptible.isRemoving) { progress.tick(sinceStart); }
+            if (sinceStart.toSeconds() >= 2 && !interruptible.handler.isEnding() && !interruptible.isRemoving) {
+                progress.tick(sinceStart);
+            }
         }));
         Cluster cluster;
-        try (ticks) { cluster = launcher.launch(topology, record.folder().runId(), record.timeline(), interruptible); }
+        try (ticks) {
+            cluster = launcher.launch(topology, record.folder().runId(), record.timeline(), interruptible);
+        }
         ClusterStatus status = ClusterStatus.ofReady(cluster, expires);
         interruptible.handler.blockIfEnding();
         finish(record, Verdict.PASSED, "the cluster is ready", context.terminal());
@@ -190,7 +194,7 @@ public record Launch(
         private volatile boolean reserved;
 
         private volatile boolean isComplete;
-private volatile boolean isRemoving;
+        private volatile boolean isRemoving;
         /** What to print after an interrupt if the name is not reserved; a failed reservation may have left something. */
         private volatile String leftovers = "nothing was created";
 
@@ -226,8 +230,11 @@ private volatile boolean isRemoving;
         private String removeCluster() {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    String cost = provisioner.cost(topology.name(), context.clock().instant()).map(dollars -> ". It has cost about $" + dollars + ".").orElse("");
-int removed = provisioner.destroy(topology.name());
+                    String cost = provisioner
+                            .cost(topology.name(), context.clock().instant())
+                            .map(dollars -> ". It has cost about $" + dollars + ".")
+                            .orElse("");
+                    int removed = provisioner.destroy(topology.name());
                     directory().delete();
                     return "removed cluster " + topology.name() + " (" + HumanText.count(removed, "resource")
                             + "); nothing is left" + cost;
@@ -245,8 +252,10 @@ int removed = provisioner.destroy(topology.name());
             return provisioner.place();
         }
 
-@Override
-public Optional<String> region(String name) { return provisioner.region(name); }
+        @Override
+        public Optional<String> region(String name) {
+            return provisioner.region(name);
+        }
 
         @Override
         public Addresses reserve(Topology topology, Lease lease) {
@@ -310,7 +319,8 @@ public Optional<String> region(String name) { return provisioner.region(name); }
         }
 
         @Override
-        public int destroy(String name) { isRemoving = true;
+        public int destroy(String name) {
+            isRemoving = true;
             return handler.step(() -> {
                 int removed = provisioner.destroy(name);
                 // From now on another cluster may have this name.

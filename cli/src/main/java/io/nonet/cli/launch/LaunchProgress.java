@@ -28,10 +28,10 @@ final class LaunchProgress {
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
 
-/** What a launch does in its first phases, which can be long. */
-private static final List<String> WORK = List.of("creating the cluster's resources", "setting up the machines");
+    /** What a launch does in its first phases, which can be long. */
+    private static final List<String> WORK = List.of("creating the cluster's resources", "setting up the machines");
 
-private static final String MACHINE = "machine";
+    private static final String MACHINE = "machine";
     /** A wrapped line would take up two lines of the screen, and the next drawing would start in the wrong one. */
     private static final String NO_WRAP = "\u001b[?7l";
 
@@ -51,7 +51,7 @@ private static final String MACHINE = "machine";
 
     private final List<String> phases = new ArrayList<>();
     private boolean drawn;
-private Duration lastLine = Duration.ZERO;
+    private Duration lastLine = Duration.ZERO;
 
     LaunchProgress(Terminal terminal, Topology topology) {
         this.terminal = terminal;
@@ -86,8 +86,10 @@ private Duration lastLine = Duration.ZERO;
 
     /** Shows that the launch goes on: droplets take a minute without any event. */
     synchronized void tick(Duration sinceStart) {
-        if (phases.size() >= WORK.size()) { return; }
-String work = WORK.get(phases.size());
+        if (phases.size() >= WORK.size()) {
+            return;
+        }
+        String work = WORK.get(phases.size());
         if (live) {
             draw(sinceStart, "  " + work);
         } else if (sinceStart.minus(lastLine).compareTo(LONGEST_SILENCE) >= 0) {

@@ -128,7 +128,8 @@ public final class BugCommand extends CliCommand {
                             repeat,
                             Optional.empty(),
                             Map.of(name, topology),
-                            Map.of(name, name), true)
+                            Map.of(name, name),
+                            true)
                     .execute(report::add);
             outcomes.add(own);
             long shown = own.count(ExitCode.FAILED);

@@ -1,40 +1,39 @@
 package io.nonet.cli.test;
 
-import java.util.ArrayList;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.Locale;
-import io.nonet.observe.TimedObservation;
-import java.util.Optional;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.nonet.observe.ObservationListener;
 import io.nonet.observe.Observation.LeaderChanged;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Request;
+import io.nonet.observe.ObservationListener;
 import io.nonet.observe.Outcome;
+import io.nonet.observe.TimedObservation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What an operator wants to know of one test of a scenario: who led, and what clients noticed. Thread-safe. */
 final class CaseSummary implements ObservationListener {
     /** The names of the measurements of the longest time without an acknowledged write. */
     private static final Pattern WRITE_GAP = Pattern.compile("(.*-)?write-outage|longest-write-gap");
 
-    
     private final Map<ClusterSystem, List<String>> leaders = new LinkedHashMap<>();
     private Optional<Double> writeGap = Optional.empty();
     private int requests;
     private int unanswered;
 
-    
-
     @Override
     public synchronized void seen(TimedObservation<?> seen) {
         Observation observation = seen.observation();
         if (observation instanceof LeaderChanged change) {
-            leaders.computeIfAbsent(change.system(), any -> new ArrayList<>()).add(change.leader().orElse("none"));
-        } else if (observation instanceof Measurement measured && WRITE_GAP.matcher(measured.name()).matches()) {
+            leaders.computeIfAbsent(change.system(), any -> new ArrayList<>())
+                    .add(change.leader().orElse("none"));
+        } else if (observation instanceof Measurement measured
+                && WRITE_GAP.matcher(measured.name()).matches()) {
             writeGap = Optional.of(Math.max(measured.value(), writeGap.orElse(0.0)));
         } else if (observation instanceof Request request) {
             requests++;
@@ -46,7 +45,8 @@ final class CaseSummary implements ObservationListener {
     synchronized List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (List<String> names : leaders.values()) {
-            lines.add("leader: " + names.get(0) + (names.size() == 1 ? "" : " before, " + names.get(names.size() - 1) + " after"));
+            lines.add("leader: " + names.get(0)
+                    + (names.size() == 1 ? "" : " before, " + names.get(names.size() - 1) + " after"));
         }
         clients().ifPresent(lines::add);
         return lines;

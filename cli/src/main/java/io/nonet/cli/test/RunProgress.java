@@ -1,11 +1,8 @@
 package io.nonet.cli.test;
 
-import java.time.Duration;
-import io.nonet.reports.model.FaultReport;
-import io.nonet.observe.FaultStage;
-import io.nonet.reports.model.Words;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
+import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
@@ -21,6 +18,9 @@ import io.nonet.observe.Verdict;
 import io.nonet.observe.VisibleText;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.reports.html.Survival;
+import io.nonet.reports.model.FaultReport;
+import io.nonet.reports.model.Words;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,16 +40,19 @@ public final class RunProgress implements ObservationListener {
     private final List<String> currentSteps = new ArrayList<>();
 
     /** The lines of a run that are only printed if it does not pass. */
-private final List<String> held = new ArrayList<>();
+    private final List<String> held = new ArrayList<>();
 
-private final boolean isVerbose;
-private volatile boolean silent;
+    private final boolean isVerbose;
+    private volatile boolean silent;
 
     public RunProgress(Terminal terminal) {
-        this(terminal, true); }
+        this(terminal, true);
+    }
 
-/** @param isVerbose if false, a run that passes shows only its launch, its faults, its warnings and long waits */
-RunProgress(Terminal terminal, boolean isVerbose) { this.isVerbose = isVerbose; this.terminal = terminal;
+    /** @param isVerbose if false, a run that passes shows only its launch, its faults, its warnings and long waits */
+    RunProgress(Terminal terminal, boolean isVerbose) {
+        this.isVerbose = isVerbose;
+        this.terminal = terminal;
     }
 
     /** Keeps the failures of runs out of the log, since this class prints them. */
@@ -114,12 +117,16 @@ RunProgress(Terminal terminal, boolean isVerbose) { this.isVerbose = isVerbose; 
         if (observation instanceof Step step && step.isWarning()) {
             return Optional.of("warning: " + step.description());
         }
-        return observation instanceof JobTried || StepPrinter.signOfLife(observation).isPresent() ? text(observation) : Optional.empty();
+        return observation instanceof JobTried
+                        || StepPrinter.signOfLife(observation).isPresent()
+                ? text(observation)
+                : Optional.empty();
     }
 
     /** Prints a line between two steps. */
     public synchronized void say(String line) {
-        currentSteps.clear(); held.clear();
+        currentSteps.clear();
+        held.clear();
         print(line);
     }
 
@@ -151,11 +158,11 @@ RunProgress(Terminal terminal, boolean isVerbose) { this.isVerbose = isVerbose; 
         }
         if (observation instanceof Fault fault) {
             String stage = fault.stage().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            return Optional.of("fault " + fault.id() + " " + stage + (fault.stage() == FaultStage.INJECTED ? ": " + FaultReport.inWords(fault) : ""));
+            return Optional.of("fault " + fault.id() + " " + stage
+                    + (fault.stage() == FaultStage.INJECTED ? ": " + FaultReport.inWords(fault) : ""));
         }
         if (observation instanceof Measurement measured) {
-            return Optional.of(
-                    measured.name() + ": " + Words.number(measured.value()) + " " + measured.unit());
+            return Optional.of(measured.name() + ": " + Words.number(measured.value()) + " " + measured.unit());
         }
         if (observation instanceof JobTried tried) {
             String job =

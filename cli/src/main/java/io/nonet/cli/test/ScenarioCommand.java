@@ -197,8 +197,8 @@ public final class ScenarioCommand extends CliCommand {
                 description = "Run drills with their classic mistakes. Such a test passes if the damage shows.")
         private boolean mistake;
 
-@Option(names = "--verbose", description = "Print every step, check and measurement, also of tests that pass.")
-private boolean verbose;
+        @Option(names = "--verbose", description = "Print every step, check and measurement, also of tests that pass.")
+        private boolean verbose;
 
         @Mixin
         private final KeyOptions fit = new KeyOptions(JobCluster.KEYS);

@@ -1,6 +1,5 @@
 package io.nonet.cli.test;
 
-import io.nonet.cli.command.Table;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -11,6 +10,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.Table;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.internal.StalledConnectionError;
@@ -68,7 +68,8 @@ record ScenarioRunner(
         int repeat,
         Optional<String> cluster,
         Map<String, Topology> topologies,
-        Map<String, String> tags, boolean isVerbose) {
+        Map<String, String> tags,
+        boolean isVerbose) {
     private static final int MOST_REPEATS = 2;
 
     /** Runs the scenarios, and prints the results. Returns the exit code once all launched clusters are removed. */
@@ -78,7 +79,7 @@ record ScenarioRunner(
         try (CommandReport report = new CommandReport(context.host(), "nonet scenario run " + names)) {
             ScenarioOutcomes outcomes = execute(report::add);
             terminal.say("");
-outcomes.lines().forEach(terminal::print);
+            outcomes.lines().forEach(terminal::print);
             report.write().ifPresent(page -> terminal.print("report: " + page));
             return outcomes.exitCode();
         }
@@ -90,7 +91,8 @@ outcomes.lines().forEach(terminal::print);
      * @param begun gets the folder of each run
      */
     ScenarioOutcomes execute(Consumer<Path> begun) {
-        ScenarioProgress progress = new ScenarioProgress(new RunProgress(context.terminal(), isVerbose), context.clock(), begun);
+        ScenarioProgress progress =
+                new ScenarioProgress(new RunProgress(context.terminal(), isVerbose), context.clock(), begun);
         return TestInterrupt.guard(context, cluster, progress.lines::silence, () -> {
             try (LauncherSession session = LauncherFactory.openSession()) {
                 session.getStore().put(Namespace.create(RunObserver.class), RunObserver.class, progress);
@@ -185,7 +187,7 @@ outcomes.lines().forEach(terminal::print);
         private String scenario = "";
         private Instant started;
         private long seed;
-private CaseSummary summary = new CaseSummary();
+        private CaseSummary summary = new CaseSummary();
         private Optional<Path> folder = Optional.empty();
 
         ScenarioProgress(RunProgress lines, Clock clock, Consumer<Path> begun) {
@@ -215,14 +217,24 @@ private CaseSummary summary = new CaseSummary();
                             // Turns theLeaderIsKilled into "the leader is killed".
                             .orElseGet(() -> method.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT));
             say(sentence + " (seed " + seed + ")");
-CaseSummary own = summary;
-return seen -> { own.seen(seen); lines.seen(seen); };
+            CaseSummary own = summary;
+            return seen -> {
+                own.seen(seen);
+                lines.seen(seen);
+            };
         }
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
             say("skipped: " + test.getDisplayName() + ": " + reason);
-            outcomes.add(new TestOutcome(scenario, test.getDisplayName(), Duration.ZERO, ExitCode.INCONCLUSIVE, Optional.empty(), Optional.empty(), false));
+            outcomes.add(new TestOutcome(
+                    scenario,
+                    test.getDisplayName(),
+                    Duration.ZERO,
+                    ExitCode.INCONCLUSIVE,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false));
         }
 
         @Override
@@ -230,7 +242,8 @@ return seen -> { own.seen(seen); lines.seen(seen); };
             // JUnit also reports classes. They count only if they fail as a whole.
             if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
                 Duration took = Duration.between(started, clock.instant());
-                TestOutcome outcome = new TestOutcome(scenario, test.getDisplayName(), took, code(test, result), folder, summary.clients(), false);
+                TestOutcome outcome = new TestOutcome(
+                        scenario, test.getDisplayName(), took, code(test, result), folder, summary.clients(), false);
                 outcomes.add(outcome);
                 if (result.getThrowable().orElse(null) instanceof StalledConnectionError) {
                     stalled.add(new Stalled(test.getUniqueId(), seed, outcome));
@@ -239,8 +252,8 @@ return seen -> { own.seen(seen); lines.seen(seen); };
                     result.getThrowable().ifPresent(failure -> say("  " + failure));
                 }
                 summary.lines().forEach(line -> say("  " + line));
-summary = new CaseSummary();
-say("  " + outcome.word() + " in " + HumanText.seconds(took));
+                summary = new CaseSummary();
+                say("  " + outcome.word() + " in " + HumanText.seconds(took));
                 folder = Optional.empty();
             }
         }
@@ -271,8 +284,6 @@ say("  " + outcome.word() + " in " + HumanText.seconds(took));
                     .orElse(ExitCode.FAILED);
             return code == ExitCode.INTERNAL ? ExitCode.FAILED : code;
         }
-
-        
     }
 
     /** The results of all tests of all scenarios. */
@@ -297,7 +308,8 @@ say("  " + outcome.word() + " in " + HumanText.seconds(took));
         /** A table of the tests, then a line for each scenario, with the run folders of its tests that have not passed. */
         List<String> lines() {
             Table table = new Table("RESULT", "CASE", "CLIENTS");
-            tests.forEach(test -> table.row(test.word(), test.test(), test.clients().orElse("-")));
+            tests.forEach(
+                    test -> table.row(test.word(), test.test(), test.clients().orElse("-")));
             List<String> lines = new ArrayList<>(table.lines());
             tests.stream()
                     .collect(groupingBy(TestOutcome::scenario, LinkedHashMap::new, toList()))
@@ -310,7 +322,10 @@ say("  " + outcome.word() + " in " + HumanText.seconds(took));
                                 .collect(joining(", "));
                         Duration took = results.stream().map(TestOutcome::took).reduce(Duration.ZERO, Duration::plus);
                         lines.add(scenario + ": " + counts + " in " + HumanText.duration(took));
-                        results.stream().filter(test -> test.code() != ExitCode.OK).forEach(test -> test.folder().ifPresent(run -> lines.add("  " + test.word() + "  " + run)));
+                        results.stream()
+                                .filter(test -> test.code() != ExitCode.OK)
+                                .forEach(test ->
+                                        test.folder().ifPresent(run -> lines.add("  " + test.word() + "  " + run)));
                     });
             return lines;
         }
@@ -325,8 +340,13 @@ say("  " + outcome.word() + " in " + HumanText.seconds(took));
          * @param wasRepeated whether a later attempt counts instead
          */
         record TestOutcome(
-                String scenario, String test, Duration took, int code, Optional<Path> folder, Optional<String> clients, boolean wasRepeated) {
-            
+                String scenario,
+                String test,
+                Duration took,
+                int code,
+                Optional<Path> folder,
+                Optional<String> clients,
+                boolean wasRepeated) {
 
             TestOutcome repeated() {
                 return new TestOutcome(scenario, test, took, code, folder, clients, true);

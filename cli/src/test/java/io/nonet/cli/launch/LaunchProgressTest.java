@@ -1,6 +1,5 @@
 package io.nonet.cli.launch;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingTerminal;
@@ -13,6 +12,7 @@ import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LaunchProgressTest {

@@ -1,18 +1,20 @@
 package io.nonet.cli.test;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.nonet.observe.Verdict;
-import io.nonet.observe.ClusterSystem;
-import io.nonet.observe.Timeline;
-import io.nonet.observe.Observation;
-import io.nonet.observe.FaultStage;
-import java.time.Clock;
-import io.nonet.junit.Story;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nonet.cli.TestingTerminal;
+import io.nonet.junit.Story;
+import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.Verdict;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 class BriefProgressTest {
     private final TestingTerminal terminal = TestingTerminal.plain();
     private final Timeline timeline = Timeline.start(Clock.systemUTC());
@@ -23,10 +25,12 @@ class BriefProgressTest {
         timeline.addListener(new RunProgress(terminal.terminal(), false));
         timeline.addListener(summary);
         for (String leader : List.of("consul-0", "consul-2")) {
-            timeline.record(new Observation.LeaderChanged(ClusterSystem.CONSUL, Optional.of(leader), Optional.empty(), Optional.empty()));
+            timeline.record(new Observation.LeaderChanged(
+                    ClusterSystem.CONSUL, Optional.of(leader), Optional.empty(), Optional.empty()));
         }
         for (FaultStage stage : FaultStage.values()) {
-            timeline.record(new Observation.Fault("f1 kill", "kill", List.of("consul-0/consul"), stage, Optional.empty()));
+            timeline.record(
+                    new Observation.Fault("f1 kill", "kill", List.of("consul-0/consul"), stage, Optional.empty()));
         }
         Story story = new Story(timeline);
         story.step("stop the writes", () -> {});

@@ -28,8 +28,8 @@ class PgpKeyTest {
     @Test
     void acceptsASignatureThatStartsWithZero() throws SignatureException {
         // One in 256 does, and a short key signs faster.
-FakePublisher quick = new FakePublisher(768);
-int usual = IntStream.range(0, 4)
+        FakePublisher quick = new FakePublisher(768);
+        int usual = IntStream.range(0, 4)
                 .map(number -> quick.sign(list(number)).length)
                 .max()
                 .orElseThrow();

@@ -23,10 +23,12 @@ public final class FakePublisher {
     private final KeyPair pair;
     private final byte[] publicKey;
 
-    public FakePublisher() { this(2048); }
+    public FakePublisher() {
+        this(2048);
+    }
 
-/** @param bits the length of its key */
-public FakePublisher(int bits) {
+    /** @param bits the length of its key */
+    public FakePublisher(int bits) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(bits);

@@ -105,7 +105,11 @@ class SshMachineTest {
     void scriptReadsStandardInput() {
         byte[] input = "x".repeat(3_000_000).getBytes(UTF_8);
         assertThat(machine()
-                        .script(LIMIT, "wc -c | tr -d ' '; echo \"$1\"", List.of("one"), new ByteArrayInputStream(input))
+                        .script(
+                                LIMIT,
+                                "wc -c | tr -d ' '; echo \"$1\"",
+                                List.of("one"),
+                                new ByteArrayInputStream(input))
                         .stdout())
                 .isEqualTo("3000000\none\n");
     }

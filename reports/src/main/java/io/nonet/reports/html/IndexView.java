@@ -23,9 +23,11 @@ public record IndexView(String title, List<Row> rows, List<String> problems) {
     }
 
     /** Where the runs took place, and what they cost. */
-public String providers() { return RunReport.providers(rows.stream().map(Row::run).toList()); }
+    public String providers() {
+        return RunReport.providers(rows.stream().map(Row::run).toList());
+    }
 
-/** The worst verdict, for the colour of the page. */
+    /** The worst verdict, for the colour of the page. */
     public String worst() {
         return rows.isEmpty() || !problems.isEmpty()
                 ? "incomplete"

@@ -37,8 +37,8 @@ public final class Markdown {
         out.append("## nonet: " + RunReport.verdicts(runs)
                 + (unreadable.isEmpty() ? "" : ", " + unreadable.size() + " cannot be read") + "\n\n");
         String providers = RunReport.providers(runs);
-out.append(providers.isEmpty() ? "" : text(providers) + "\n\n");
-out.append("| | run | took | checks | why |\n|---|---|---:|---:|---|\n");
+        out.append(providers.isEmpty() ? "" : text(providers) + "\n\n");
+        out.append("| | run | took | checks | why |\n|---|---|---:|---:|---|\n");
         for (UnreadableRun run : unreadable) {
             String problem = run.problem().strip().lines().findFirst().orElse("");
             out.append("| ⚠️ " + UnreadableRun.WORD + " | " + text(Narrative.title(run.name(), Optional.empty()))

@@ -59,7 +59,9 @@ public record FaultReport(
 
     /** Such as {@code consul-0 was cut off from 8 nodes}. */
     public static String inWords(Fault fault) {
-        return fault.affected().isPresent() ? of(fault).effect() : fault.kind() + " " + String.join(", ", fault.targets());
+        return fault.affected().isPresent()
+                ? of(fault).effect()
+                : fault.kind() + " " + String.join(", ", fault.targets());
     }
 
     static String word(FaultStage stage) {
@@ -93,12 +95,17 @@ public record FaultReport(
             String proof = reached.detail().isEmpty() ? "" : ", " + reached.detail();
             switch (stage) {
                 case INJECTED, PROVED -> {
-   if (at(FaultStage.PROVED).isEmpty()) {
-      lane.change(nanos, Tone.UNPROVED, "injected", what + "injected, not confirmed yet");
-   } else if (stage == FaultStage.INJECTED || at(FaultStage.INJECTED).isEmpty()) {
-      lane.change(nanos, Tone.FAULT, "in effect", what + "in effect" + (proof().isEmpty() ? "" : ", " + proof()));
-   }
-}
+                    if (at(FaultStage.PROVED).isEmpty()) {
+                        lane.change(nanos, Tone.UNPROVED, "injected", what + "injected, not confirmed yet");
+                    } else if (stage == FaultStage.INJECTED
+                            || at(FaultStage.INJECTED).isEmpty()) {
+                        lane.change(
+                                nanos,
+                                Tone.FAULT,
+                                "in effect",
+                                what + "in effect" + (proof().isEmpty() ? "" : ", " + proof()));
+                    }
+                }
                 case HEALED -> lane.change(nanos, Tone.HEALED, "healed", what + "healed, recovery not confirmed yet");
                 case HEAL_PROVED -> lane.endAs(nanos, Tone.DONE, "", what + "recovered" + proof);
             }

@@ -86,7 +86,8 @@ public record RunReport(
                 .flatMap(run -> run.measurements().stream())
                 .filter(seen -> seen.observation().unit().equals("USD"))
                 .max(Comparator.comparing(TimedObservation::time))
-                .map(last -> " The cluster had cost about $" + Words.number(last.observation().value()) + " when its last test ended.")
+                .map(last -> " The cluster had cost about $"
+                        + Words.number(last.observation().value()) + " when its last test ended.")
                 .orElse("");
         return places.isEmpty() ? "" : "Provider: " + places + "." + cost;
     }

@@ -1,10 +1,10 @@
 package io.nonet.reports.machine;
 
-import io.nonet.observe.Observation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.observe.Bound;
 import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.Measurement;
@@ -172,6 +172,7 @@ class MarkdownTest {
                 .at(1, new Observation.Placed("digitalocean", List.of(), Optional.of("sgp1")))
                 .at(2, new Observation.Measurement("cost of the cluster so far", 0.09, "USD", Optional.empty()));
 
-        assertThat(Markdown.write(List.of(RunReader.read(run.write(folder))), List.of())).contains("digitalocean", "sgp1", "$0.09");
+        assertThat(Markdown.write(List.of(RunReader.read(run.write(folder))), List.of()))
+                .contains("digitalocean", "sgp1", "$0.09");
     }
 }

@@ -56,10 +56,7 @@ class RunReaderTest {
         RunReport run = read(faulty(FaultStage.INJECTED, FaultStage.PROVED, FaultStage.HEALED, FaultStage.HEAL_PROVED));
         assertThat(bars(run, "Faults", "f1 pause"))
                 .extracting(Bar::tone, Bar::fromNanos, Bar::toNanos)
-                .containsExactly(
-                        tuple(Tone.FAULT, 1, 3),
-                        tuple(Tone.HEALED, 3, 4),
-                        tuple(Tone.DONE, 4, 4));
+                .containsExactly(tuple(Tone.FAULT, 1, 3), tuple(Tone.HEALED, 3, 4), tuple(Tone.DONE, 4, 4));
         assertThat(run.faults().get(0).at(FaultStage.PROVED)).hasValue(2_000_000_000L);
     }
 

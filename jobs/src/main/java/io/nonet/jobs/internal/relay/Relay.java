@@ -1,10 +1,10 @@
 package io.nonet.jobs.internal.relay;
 
-import io.nonet.cluster.internal.Waiting;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.docker.SideContainer;
 import io.nonet.jobs.internal.Resources;
 import io.nonet.topology.NodeSpec;
@@ -29,7 +29,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,10 +89,8 @@ public final class Relay implements Dialer, AutoCloseable {
         try {
             relay.open(cluster, name);
             Waiting.await("an answer of Nonet's relay into the cluster")
-                    
                     .pollInterval(Duration.ofMillis(25))
                     .atMost(LIMIT.multipliedBy(2))
-                    
                     .until(relay::answers);
             return relay;
         } catch (RuntimeException | Error e) {

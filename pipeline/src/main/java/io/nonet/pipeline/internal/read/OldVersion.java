@@ -22,7 +22,7 @@ record OldVersion(Host host, Frontend frontend, OldFiles git) {
      * @throws JobFileException if there is no such thing, or the revision lacks one of the files
      */
     List<JobFile> read(Settings settings, List<JobFile> files) {
-        
+
         String from = settings.text(TrialKeys.FROM).orElse(null);
         if (from == null) {
             return List.of();

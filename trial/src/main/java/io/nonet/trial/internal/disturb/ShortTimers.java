@@ -1,10 +1,10 @@
 package io.nonet.trial.internal.disturb;
 
-import io.nonet.cluster.internal.Waiting;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.Port;
@@ -138,12 +138,14 @@ public final class ShortTimers implements AutoCloseable {
     /** Restores the usual timers, also on an interrupted thread. */
     @Override
     public void close() {
-        if (isApplied) { Waiting.uninterruptibly(() -> new Story(cluster.timeline())
-                        .step(
-                                "restore the clients' timers for templates",
-                                () -> restartAfter(client -> client.run(
-                                        Polling.SOON,
-                                        "cannot remove the short timers",
-                                        List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS))))); }
+        if (isApplied) {
+            Waiting.uninterruptibly(() -> new Story(cluster.timeline())
+                    .step(
+                            "restore the clients' timers for templates",
+                            () -> restartAfter(client -> client.run(
+                                    Polling.SOON,
+                                    "cannot remove the short timers",
+                                    List.of("sh", "-c", "sv -w 5 down $0; rm -rf $0 $1", SERVICE, SETTINGS)))));
+        }
     }
 }

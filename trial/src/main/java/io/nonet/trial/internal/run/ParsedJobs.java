@@ -37,7 +37,9 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
     public static ParsedJobs of(TrialRequest request, Function<List<JobFile>, List<AdaptedJob>> parser) {
         List<AdaptedJob> jobs = parser.apply(request.files());
         request.requireCachesIn(jobs);
-        List<JobFile> old = request.oldFiles().stream().map(file -> file.withReading(file.reading().asOldVersion())).toList();
+        List<JobFile> old = request.oldFiles().stream()
+                .map(file -> file.withReading(file.reading().asOldVersion()))
+                .toList();
         if (old.isEmpty()) {
             return new ParsedJobs(jobs, List.of());
         }
