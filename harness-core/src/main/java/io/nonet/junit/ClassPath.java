@@ -63,6 +63,7 @@ final class ClassPath {
     }
 
     /** @throws EnvironmentUnusableException if one is too old or missing, or its parts do not fit each other */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Each test fails for the same reason.
     static synchronized void check() {
         // Only the first use of a class tells why it cannot be initialised.
         if (!isChecked) {

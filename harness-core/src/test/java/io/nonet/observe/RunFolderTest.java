@@ -84,7 +84,7 @@ class RunFolderTest {
             Callable<RunFolder> create = () -> RunFolder.create(runs, "a", NOON);
             Set<Path> folders = new HashSet<>();
             for (Future<RunFolder> folder : threads.invokeAll(Collections.nCopies(20, create))) {
-                folders.add(folder.get().path());
+                folders.add(folder.get().path().toRealPath());
             }
             assertThat(folders).hasSize(20).allSatisfy(folder -> assertThat(folder)
                     .isDirectory());

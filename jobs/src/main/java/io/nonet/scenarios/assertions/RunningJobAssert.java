@@ -1,5 +1,7 @@
 package io.nonet.scenarios.assertions;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
 import io.nonet.jobs.internal.health.Uptime;
@@ -35,7 +37,7 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
         isNotNull();
         Uptime uptime = Uptime.forAssertion(actual.model(), actual.cluster().timeline());
         AtomicReference<Optional<String>> unproven = new AtomicReference<>(requireHealthyNow(count, uptime));
-        if (unproven.get().isEmpty()) {
+        if (requireNonNull(unproven.get()).isEmpty()) {
             return this;
         }
         try {
@@ -46,10 +48,10 @@ public final class RunningJobAssert extends AbstractAssert<RunningJobAssert, Run
                     .pollInSameThread()
                     .until(() -> {
                         unproven.set(requireHealthyNow(count, uptime));
-                        return unproven.get().isEmpty();
+                        return requireNonNull(unproven.get()).isEmpty();
                     });
         } catch (ConditionTimeoutException e) {
-            unproven.get()
+            requireNonNull(unproven.get())
                     .map(actual.cluster().timeline().redaction()::apply)
                     .ifPresent(lack -> failWithMessage("Expected job %s to stay healthy, but %s", actual.id(), lack));
         }
