@@ -28,10 +28,12 @@ class DropletRunIT {
             assertThat(ended.exit()).as(ended.text()).isEqualTo(ExitCode.OK);
             assertThat(cloud.fake.dropletsCreated()).isPositive();
             assertThat(folder.resolve("runs/latest/report.html")).content().contains("cluster on digitalocean", "USD");
+            assertThat(folder.resolve("runs/summary.md")).content().contains("digitalocean in sgp1", "$0.0");
             assertThat(folder.resolve("runs/latest/nodes")).isDirectoryRecursivelyContaining("glob:**/nomad.log");
             cloud.assertNothingLeft();
 
             nonet.stopAt("Trying job", LIMIT, trial, Process::destroy);
+            assertThat(folder.resolve("runs/junit.xml")).content().contains("<error ");
             cloud.assertNothingLeft();
 
             nonet.stopAt("[reserve]", LIMIT, trial, Process::destroyForcibly);

@@ -34,19 +34,27 @@ class ScenarioOutcomesTest {
     }
 
     @Test
-    void listsTheTestsAndRunFoldersOfEachScenario() {
+    void listsAllTestsAndTheRunFoldersOfThoseThatFailed() {
         assertThat(outcomes(ExitCode.OK, ExitCode.FAILED, ExitCode.OK).lines())
                 .containsExactly(
+                        "RESULT  CASE   CLIENTS",
+                        "passed  test0  -",
+                        "failed  test1  -",
+                        "passed  test2  -",
                         "some-name: 2 passed, 1 failed in 9 s",
-                        "  passed  test0  runs/0",
-                        "  failed  test1  runs/1",
-                        "  passed  test2  runs/2");
+                        "  failed  runs/1");
     }
 
     private static ScenarioOutcomes outcomes(int... codes) {
         List<ScenarioOutcomes.TestOutcome> tests = IntStream.range(0, codes.length)
                 .mapToObj(i -> new ScenarioOutcomes.TestOutcome(
-                        "some-name", "test" + i, Duration.ofSeconds(3), codes[i], Optional.of(Path.of("runs/" + i))))
+                        "some-name",
+                        "test" + i,
+                        Duration.ofSeconds(3),
+                        codes[i],
+                        Optional.of(Path.of("runs/" + i)),
+                        Optional.empty(),
+                        false))
                 .toList();
         return new ScenarioOutcomes(tests);
     }
