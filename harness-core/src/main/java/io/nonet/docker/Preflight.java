@@ -147,7 +147,8 @@ record Preflight(DockerClient docker, EngineConnection connection, Path root) {
     /** The text of a file without white space at both ends; empty if it cannot be read. */
     private static String text(Path file) {
         try {
-            return Files.readString(file).strip();
+            // Files.readString takes one byte of a sysctl, after which the kernel gives no more.
+            return String.join("\n", Files.readAllLines(file)).strip();
         } catch (IOException e) {
             return "";
         }
