@@ -43,10 +43,10 @@ class ReportCommandTest {
     }
 
     @Test
-    void createsTheReportOfTheLatestRunAndPrintsItsPath() {
+    void createsTheReportOfTheLatestRunAndPrintsItsPath() throws IOException {
         assertThat(nonet("report")).isEqualTo(ExitCode.OK);
         Path page = folder.resolve("runs/two/report.html");
-        assertThat(Path.of(terminal.printed().strip())).isEqualTo(page);
+        assertThat(Path.of(terminal.printed().strip())).isEqualTo(page.toRealPath());
         assertThat(page).content().startsWith("<!DOCTYPE html>");
     }
 

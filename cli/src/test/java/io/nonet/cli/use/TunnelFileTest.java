@@ -43,7 +43,7 @@ class TunnelFileTest {
         TunnelFile.Tunnels told = file.read().orElseThrow();
 
         TunnelFile.Tunnels earlier = new TunnelFile.Tunnels(
-                told.process(), told.started().minusSeconds(60), CONSUL, Optional.empty(), Optional.empty());
+                told.process(), told.started().minusMillis(60_010), CONSUL, Optional.empty(), Optional.empty());
 
         assertThat(told.nomad()).isEmpty();
         assertThat(earlier.areOpen()).isFalse();
