@@ -389,4 +389,12 @@ class ImageBuildScriptTest {
         assertThat(build()).as(scripts.said()).isZero();
         assertThat(scripts.said()).contains("warning", "NONET_CNI_URL");
     }
+
+    @Test
+    void oneTimeOutDoesNotDropASite() throws Exception {
+        scripts.standIn(
+                "curl", "[ -e ~/was-slow ] || { touch ~/was-slow; exit 28; }\nPATH=/usr/bin:/bin exec curl \"$@\"\n");
+
+        assertThat(build()).as(scripts.said()).isZero();
+    }
 }

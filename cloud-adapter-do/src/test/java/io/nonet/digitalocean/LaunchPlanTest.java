@@ -77,6 +77,7 @@ class LaunchPlanTest {
     void refusesADropletLimitThatIsTooLow() {
         account.fake.limitDroplets(11);
         refuses(account.plan(), "limited to 11 droplets and has 3; 9 more are needed");
+        refuses(account.plan(), "--layout three");
     }
 
     @Test

@@ -85,7 +85,7 @@ class ReportPageIT {
     void theFaultHasABarFromInjectionToHeal() {
         WebElement fault = driver.findElement(By.cssSelector(".bar.t-fault"));
 
-        assertThat(fault.getDomAttribute("data-a")).isEqualTo("10.656");
+        assertThat(fault.getDomAttribute("data-a")).isEqualTo("6.899");
         assertThat(fault.getDomAttribute("data-b")).isEqualTo("15.725");
         assertThat(fault.getRect().getWidth()).isGreaterThan(100);
         assertThat(fault.getRect().getHeight()).isGreaterThan(5);

@@ -24,7 +24,7 @@ final class CaseSummary implements ObservationListener {
     private final Map<ClusterSystem, List<String>> leaders = new LinkedHashMap<>();
     private Optional<Double> writeGap = Optional.empty();
     private int requests;
-    private int unanswered;
+    private int succeeded;
 
     @Override
     public synchronized void seen(TimedObservation<?> seen) {
@@ -37,7 +37,7 @@ final class CaseSummary implements ObservationListener {
             writeGap = Optional.of(Math.max(measured.value(), writeGap.orElse(0.0)));
         } else if (observation instanceof Request request) {
             requests++;
-            unanswered += request.outcome() == Outcome.OK ? 0 : 1;
+            succeeded += request.outcome() == Outcome.OK ? 1 : 0;
         }
     }
 
@@ -57,6 +57,6 @@ final class CaseSummary implements ObservationListener {
         if (writeGap.isPresent()) {
             return Optional.of(String.format(Locale.ROOT, "writes stopped for %.1f s", writeGap.get()));
         }
-        return requests == 0 ? Optional.empty() : Optional.of(unanswered + " of " + requests + " requests failed");
+        return requests == 0 ? Optional.empty() : Optional.of(succeeded + " of " + requests + " requests succeeded");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cli.TestingTerminal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Timer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -53,5 +54,16 @@ class TerminalTest {
         streams.terminal().print(text);
 
         assertThat(streams.printed()).doesNotContainPattern("(?m)^\\h*::|##\\[").contains("x");
+    }
+
+    @Test
+    void believesTheStartScriptWhereThereIsNoProc() {
+        List<String> properties = List.of("nonet.terminal", "nonet.terminal.input");
+        properties.forEach(name -> System.setProperty(name, "true"));
+        try {
+            assertThat(Terminal.isInteractive()).isTrue();
+        } finally {
+            properties.forEach(System::clearProperty);
+        }
     }
 }
