@@ -901,6 +901,10 @@
                                 <dependency>com.tngtech.archunit:*</dependency>
                                 <!-- OkHttp has it in its signatures, and brings it. -->
                                 <dependency>com.squareup.okio:okio-jvm</dependency>
+                                <!-- The same for MockWebServer. -->
+                                <dependency>com.squareup.okhttp3:okhttp-jvm</dependency>
+                                <!-- Only annotations, on Nonet's copy of OkHttp. -->
+                                <dependency>org.jetbrains:annotations</dependency>
                             </ignoredUsedUndeclaredDependencies>
                         </configuration>
                     </execution>

@@ -40,10 +40,6 @@
             <artifactId>jackson-datatype-jdk8</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.squareup.okhttp3</groupId>
-            <artifactId>okhttp-jvm</artifactId>
-        </dependency>
-        <dependency>
             <groupId>us.bpsm</groupId>
             <artifactId>edn-java</artifactId>
         </dependency>

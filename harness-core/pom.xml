@@ -38,6 +38,8 @@
         <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
+            <!-- The jar has a copy of it: see own-okhttp below. -->
+            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>com.squareup.okhttp3</groupId>
@@ -161,6 +163,56 @@
             </resource>
         </resources>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <dependencies>
+                    <dependency>
+                        <groupId>org.pantsbuild</groupId>
+                        <artifactId>jarjar</artifactId>
+                        <version>1.7.2</version>
+                        <exclusions>
+                            <exclusion>
+                                <groupId>org.apache.maven</groupId>
+                                <artifactId>*</artifactId>
+                            </exclusion>
+                        </exclusions>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <!-- OkHttp 4 and 5 have the same classes in artifacts of different names, so a build keeps both, and Nonet's would
+                             hide the user's. The copy is made before the compiler runs, so that all modules can name its classes. -->
+                        <id>own-okhttp</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:unless="ant:unless">
+                                <property name="copy" location="${project.build.directory}/okhttp-${okhttp.version}.zip" />
+                                <available property="isCopied" file="${copy}" />
+                                <sequential unless:set="isCopied">
+                                    <delete dir="${project.build.outputDirectory}/nonet" />
+                                    <taskdef name="jarjar" classname="org.pantsbuild.jarjar.JarJarTask" />
+                                    <jarjar destfile="${copy}.part">
+                                        <zipfileset src="${com.squareup.okhttp3:okhttp-jvm:jar}" includes="okhttp3/**/*.class" />
+                                        <zipfileset src="${com.squareup.okio:okio-jvm:jar}" includes="okio/**/*.class" />
+                                        <zipfileset src="${org.jetbrains.kotlin:kotlin-stdlib:jar}" includes="kotlin/**/*.class" />
+                                        <rule pattern="okhttp3.**" result="nonet.internal.@0" />
+                                        <rule pattern="okio.**" result="nonet.internal.@0" />
+                                        <rule pattern="kotlin.**" result="nonet.internal.@0" />
+                                    </jarjar>
+                                    <move file="${copy}.part" tofile="${copy}" />
+                                </sequential>
+                                <unzip src="${copy}" dest="${project.build.outputDirectory}" overwrite="false">
+                                    <patternset includes="nonet/**" />
+                                </unzip>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>

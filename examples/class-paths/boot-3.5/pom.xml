@@ -10,7 +10,7 @@
     <groupId>com.example</groupId>
     <artifactId>boot-3.5</artifactId>
     <version>1</version>
-    <name>JUnit 5.12, Testcontainers 1.21, and OkHttp 5 on Kotlin 1.9</name>
+    <name>JUnit 5.12 and Testcontainers 1.21</name>
 
     <dependencies>
         <dependency>

@@ -10,18 +10,24 @@ import org.junit.jupiter.api.Test;
 /** Covers the code that no test of this project runs. */
 class LinkageTest {
     /** These know that their targets may be missing. */
-    private static final String GUARDED = ".*\\.(JunitStores|OkHttpClients|getTestInstantiationExtensionContextScope)\\b.*";
+    private static final String GUARDED = ".*\\.(JunitStores|getTestInstantiationExtensionContextScope)\\b.*";
 
     @Test
     void allThatNonetUsesOfOtherLibrariesExists() {
         List<JavaAccess<?>> uses = new ClassFileImporter().importPackages("io.nonet").stream()
                 .flatMap(type -> type.getAccessesFromSelf().stream())
-                .filter(use -> !use.getTargetOwner().getName().matches("(\\[|java|io\\.nonet).*"))
+                .filter(use -> !use.getTargetOwner().getName().matches("(\\[|java|nonet|io\\.nonet).*"))
                 .filter(use -> !use.getOrigin().getFullName().matches(GUARDED))
                 .toList();
 
         assertThat(uses).hasSizeGreaterThan(1000);
         assertThat(uses.stream().filter(use -> use.getTarget().resolveMember().isEmpty()).map(JavaAccess::getDescription)).isEmpty();
+    }
+
+    /** A second one would hide the user's, and break MockWebServer. */
+    @Test
+    void nonetAddsNoOkHttp() {
+        assertThat(getClass().getClassLoader().resources("okhttp3/OkHttpClient.class")).allMatch(jar -> jar.toString().contains("okhttp-4.12"));
     }
 
     /** Each of these libraries calls another of them, whose version the build has chosen separately. */

@@ -68,7 +68,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.nonet.client..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("okhttp3..", "okio..");
+            .resideInAnyPackage("..okhttp3..", "..okio..");
 
     @ArchTest
     static final ArchRule nothingUsesBouncyCastle =

@@ -34,7 +34,7 @@ class ArchitectureTest {
     static final ArchRule containersAndHttpAreOthersBusiness = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "okhttp3..");
+            .resideInAnyPackage("com.github.dockerjava..", "org.testcontainers..", "..okhttp3..");
 
     @ArchTest
     static final ArchRule bouncyCastleOnlyChecksSignatures = noClasses()

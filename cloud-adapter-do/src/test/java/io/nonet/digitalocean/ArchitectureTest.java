@@ -29,7 +29,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("io.nonet.digitalocean.api")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("okhttp3..", "okio..");
+            .resideInAnyPackage("..okhttp3..", "..okio..");
 
     @ArchTest
     static final ArchRule onlySshUsesMina = noClasses()

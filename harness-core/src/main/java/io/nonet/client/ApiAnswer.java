@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import okhttp3.Headers;
+import nonet.internal.okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** A complete answer of an agent: status, headers and body. */

@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import okhttp3.Call;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import nonet.internal.okhttp3.Call;
+import nonet.internal.okhttp3.Headers;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.MediaType;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.RequestBody;
+import nonet.internal.okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one HTTP call; {@link #send} sends it. Not thread-safe. */

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
-import okhttp3.Credentials;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.Response;
+import nonet.internal.okhttp3.Credentials;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.Response;
 
 /** Reads a file from a web server outside the cluster, such as a release site. Follows redirects, and uses the JVM's proxy settings. */
 public final class Download {

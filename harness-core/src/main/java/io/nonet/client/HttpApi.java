@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Headers;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import okhttp3.Call;
-import okhttp3.Response;
+import nonet.internal.okhttp3.Call;
+import nonet.internal.okhttp3.Response;
 
 /** A streaming answer, read line by line until one side ends it. One thread reads and closes; any thread may cancel. */
 public final class LineStream implements AutoCloseable {

@@ -33,11 +33,11 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
-import okhttp3.CipherSuite;
-import okhttp3.ConnectionPool;
-import okhttp3.ConnectionSpec;
-import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
+import nonet.internal.okhttp3.CipherSuite;
+import nonet.internal.okhttp3.ConnectionPool;
+import nonet.internal.okhttp3.ConnectionSpec;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**

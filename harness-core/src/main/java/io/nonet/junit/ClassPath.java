@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Checks the libraries whose versions the user's build chooses, so that a test fails with a sentence instead of a linkage error. */
 final class ClassPath {
@@ -31,8 +30,6 @@ final class ClassPath {
                     "import org.junit:junit-bom"),
             new Library("Jackson 2.17", "com.fasterxml.jackson.databind.JsonNode", "withObjectProperty", JACKSON),
             new Library("Jackson 2.17", "com.fasterxml.jackson.core.JsonFactory", "streamWriteConstraints", JACKSON),
-            new Library(
-                    "OkHttp 4.12", "okhttp3.OkHttpClient", "x509TrustManager", "declare com.squareup.okhttp3:okhttp"),
             new Library(
                     "Testcontainers 1.19",
                     "com.github.dockerjava.api.DockerClient",
@@ -72,7 +69,7 @@ final class ClassPath {
             try {
                 requireVersions(loader);
                 requireOneBouncyCastle(loader);
-                warnOfHiddenOkHttp(loader);
+
             } catch (EnvironmentUnusableException e) {
                 problem = e;
             } catch (LinkageError e) {
@@ -131,18 +128,6 @@ final class ClassPath {
         return folder == null ? "the class path" : nameOfJar(folder);
     }
 
-    /** Their artifacts have different names, so a build keeps both. */
-    private static void warnOfHiddenOkHttp(ClassLoader loader) {
-        if (has(loader, "okhttp3.OkHttpClient", "fastFallback")
-                && loader.getResource("okhttp3/internal/Util.class") != null) {
-            LoggerFactory.getLogger(ClassPath.class)
-                    .warn(
-                            "Your tests run with {}, which hides {}. To have the latter, declare Nonet after your other dependencies.",
-                            jarOf(loader, "okhttp3.OkHttpClient"),
-                            jarOf(loader, "okhttp3.internal.Util"));
-        }
-    }
-
     private static void requireVersions(ClassLoader loader) {
         for (Library library : LIBRARIES) {
             library.problem(loader).ifPresent(old -> {
@@ -151,11 +136,6 @@ final class ClassPath {
             });
         }
         requireOneJackson(loader);
-        if (has(loader, "okhttp3.OkHttpClient", "fastFallback") && !has(loader, "okio.Okio", "socket")) {
-            throw new EnvironmentUnusableException(
-                    "OkHttp 5 needs Okio 3.18 or newer, but the tests have " + jarOf(loader, "okio.Okio") + ".",
-                    "In your build, declare com.squareup.okio:okio-jvm in such a version, or OkHttp 4.12 before Nonet.");
-        }
     }
 
     private static void requireOneJackson(ClassLoader loader) {

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import okhttp3.ConnectionPool;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import nonet.internal.okhttp3.ConnectionPool;
+import nonet.internal.okhttp3.MediaType;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.RequestBody;
+import nonet.internal.okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.SocketFactory;
-import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
 
 /**
  * One client of a service, which sends one request after the other and never repeats one. It shares its connections with no

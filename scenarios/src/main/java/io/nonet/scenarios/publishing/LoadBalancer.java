@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.Response;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.Response;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**

@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import nonet.internal.okhttp3.MediaType;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.RequestBody;
+import nonet.internal.okhttp3.Response;
 import org.postgresql.ssl.NonValidatingFactory;
 
 /** etcd from 3.4 on: keys under a prefix, through the JSON gateway of its client port. */
@@ -102,7 +102,7 @@ final class Etcd implements Protocol {
     public Session logIn(Wire wire, Login login, Records records) throws IOException, GeneralSecurityException {
         OkHttpClient.Builder http = OkHttpClients.oneAttempt()
                 .socketFactory(new Wire.Sockets())
-                .protocols(List.of(okhttp3.Protocol.HTTP_1_1))
+                .protocols(List.of(nonet.internal.okhttp3.Protocol.HTTP_1_1))
                 .connectTimeout(Duration.ZERO)
                 .readTimeout(Duration.ZERO)
                 .writeTimeout(Duration.ZERO);

@@ -25,8 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
-import okhttp3.HttpUrl;
-import okhttp3.Response;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.Response;
 
 /** Any HTTP service as a store, by the user's requests. Its addresses are those on the cluster's network. */
 final class HttpRecords implements Store {

@@ -26,15 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import okhttp3.ConnectionPool;
-import okhttp3.Headers;
-import okhttp3.HttpUrl;
-import okhttp3.MediaType;
-import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
+import nonet.internal.okhttp3.ConnectionPool;
+import nonet.internal.okhttp3.Headers;
+import nonet.internal.okhttp3.HttpUrl;
+import nonet.internal.okhttp3.MediaType;
+import nonet.internal.okhttp3.OkHttpClient;
+import nonet.internal.okhttp3.Protocol;
+import nonet.internal.okhttp3.Request;
+import nonet.internal.okhttp3.RequestBody;
+import nonet.internal.okhttp3.Response;
 
 /**
  * Sends a call to one instance after the other, each on a new connection, and never repeats one. It accepts any certificate: those of a job
