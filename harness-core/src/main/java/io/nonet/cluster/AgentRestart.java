@@ -64,6 +64,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
         Set<String> passed = catchesUp && agent == Agent.CONSUL ? passingChecks() : Set.of();
         justBefore.run();
         machine.services().restart(Service.of(agent));
+        cluster.reports().forget(node, agent);
         Set<String> processes = new HashSet<>();
         await(
                 machine,

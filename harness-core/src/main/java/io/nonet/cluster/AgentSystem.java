@@ -7,6 +7,7 @@ import io.nonet.client.Member;
 import io.nonet.client.RaftConfiguration;
 import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Patience;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.topology.Agent;
@@ -300,6 +301,19 @@ public class AgentSystem {
      */
     public void join(NodeSpec node, NodeSpec other) {
         control.join(node, other);
+    }
+
+    /**
+     * The timers that the servers run with, for Nonet's own bounds and waits; the type may change in any release. Each call may ask the
+     * agents, so call it before a measurement. A server that does not answer counts with its last report, if any.
+     */
+    public AgentTimers timers() {
+        return timers(servers());
+    }
+
+    /** The same for the agents on these nodes. */
+    public AgentTimers timers(List<NodeSpec> nodes) {
+        return cluster.reports().timers(this, nodes);
     }
 
     /** The Raft state of a server, as the server reports it. */

@@ -43,6 +43,7 @@ public final class Cluster implements AutoCloseable {
     private volatile Timeline timeline;
     private final Runnable onClose;
     private final Operations operations = new Operations(this);
+    private final AgentReports reports = new AgentReports(this);
     private final Set<List<String>> warnedOfFields = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IncompleteAnswer lastIncomplete;
     private @Nullable MutualTls tls;
@@ -408,6 +409,10 @@ public final class Cluster implements AutoCloseable {
     /** The rules for changes of this cluster, and those that are unfinished. */
     public Operations operations() {
         return operations;
+    }
+
+    AgentReports reports() {
+        return reports;
     }
 
     public Leaders leaders() {

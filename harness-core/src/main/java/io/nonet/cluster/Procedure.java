@@ -93,6 +93,13 @@ record Procedure(Cluster cluster) {
                 });
     }
 
+    /** How much longer the agents' timers may take than those of the default cluster. */
+    Duration slack() {
+        return cluster.systems().stream()
+                .map(system -> system.timers(system.agents()).slack())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
     Optional<String> lastProblem(Duration limit, Supplier<Optional<String>> problem, BooleanSupplier isHopeless) {
         AtomicReference<Optional<String>> last = new AtomicReference<>(Optional.of("the first look did not end"));

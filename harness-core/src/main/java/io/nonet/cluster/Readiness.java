@@ -6,8 +6,10 @@ import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
 import io.nonet.client.Member;
 import io.nonet.client.ServerHealth;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +45,10 @@ public final class Readiness {
     private static final Duration GOSSIP_WAIT = Duration.ofMillis(400);
     /** All agents know of a join after ten rounds of gossip. A round takes 200 ms in Consul and up to 500 ms in Nomad. */
     private static final Duration JOIN_WAIT = Duration.ofSeconds(5);
+    /** Gossip reconnects, the leader adds a server again, there is an election, and the server gets its vote. */
+    private static final Duration UNAIDED =
+            AgentTimers.RECONNECT_INTERVAL.plus(AgentTimers.RECONCILE_INTERVAL).plusSeconds(40);
+
     /** The shortest time between two records in the run file of what a wait is for. */
     private static final Duration RECORD_INTERVAL = Duration.ofSeconds(1);
 
@@ -135,20 +141,52 @@ public final class Readiness {
     }
 
     /**
-     * Waits until the cluster is ready again after a failure. Makes agents that have lost each other join again, as an operator would:
-     * gossip alone does this late or not at all.
+     * Waits for as long as the agents' timers may need to make the cluster ready again after a failure, and does not help.
      *
+     * @return what is still wrong then; empty if the cluster has healed by itself
+     */
+    public List<String> awaitUnaided() {
+        try {
+            awaitWithSlack(UNAIDED, () -> {});
+            return List.of();
+        } catch (NotReadyException e) {
+            return lastProblems;
+        }
+    }
+
+    /**
+     * Waits until the cluster is ready again after a failure. Makes agents that have lost each other join again, as an operator would:
+     * gossip alone does this late or not at all. The run records that as Nonet's help, so measure before, with {@link #awaitUnaided}.
+     *
+     * @param limit for the timers of the default cluster; agents with slower ones get as much more as these may take
      * @throws NotReadyException if it is not ready within the limit; has the checks that failed
      */
     public void recover(Duration limit) {
-        await(limit, stages, every(JOIN_WAIT, Duration.ZERO, () -> {
+        awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
             for (AgentSystem system : systems) {
-                List<String> joined = rejoin(system);
-                if (!joined.isEmpty()) {
-                    log("made agents join again: " + String.join(", ", joined));
+                List<NodeSpec> lost = lost(system);
+                if (!lost.isEmpty()) {
+                    String who = lost.equals(system.gossiping()) ? "all members" : String.join(", ", names(lost));
+                    Help.give(
+                            cluster.timeline(),
+                            "make " + who + " join " + system.agent().title() + " again",
+                            () -> join(system, lost));
                 }
             }
         }));
+    }
+
+    /** The timers are read only at the limit: most waits end before, and at their start the agents may be down. */
+    private void awaitWithSlack(Duration limit, Runnable help) {
+        try {
+            await(limit, stages, help);
+        } catch (NotReadyException e) {
+            Duration slack = new Procedure(cluster).slack();
+            if (slack.toSeconds() == 0) {
+                throw e;
+            }
+            await(limit, limit.plus(slack), stages, help);
+        }
     }
 
     /**
@@ -178,15 +216,23 @@ public final class Readiness {
      * @return the nodes whose agents were told to join again
      */
     static List<String> rejoin(AgentSystem system) {
+        List<NodeSpec> lost = lost(system);
+        join(system, lost);
+        return lost.stream().map(NodeSpec::name).toList();
+    }
+
+    private static List<NodeSpec> lost(AgentSystem system) {
         Map<NodeSpec, Set<String>> seen = Parallel.byItem(system.gossiping(), node -> aliveIfAnswering(system, node));
         seen.values().removeIf(Set::isEmpty);
         Set<String> all = names(system.gossiping());
-        List<NodeSpec> lost = seen.keySet().stream()
+        return seen.keySet().stream()
                 .filter(node -> !all.equals(seen.get(node))
                         || seen.values().stream().anyMatch(names -> !names.contains(node.name())))
                 .toList();
+    }
+
+    private static void join(AgentSystem system, List<NodeSpec> lost) {
         Parallel.forEach(lost, node -> joinAll(system, node));
-        return lost.stream().map(NodeSpec::name).toList();
     }
 
     private static Set<String> aliveIfAnswering(AgentSystem system, NodeSpec node) {
@@ -228,6 +274,10 @@ public final class Readiness {
 
     /** @param help called after each check that failed */
     private void await(Duration limit, List<List<Condition>> wanted, Runnable help) {
+        await(Duration.ZERO, limit, wanted, help);
+    }
+
+    private void await(Duration spent, Duration limit, List<List<Condition>> wanted, Runnable help) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
 
         Runnable signOfLife = every(LONG_WAIT, LONG_WAIT, () -> cluster.timeline()
@@ -235,7 +285,7 @@ public final class Readiness {
                         "nonet", "wait", "the cluster has " + limit.toSeconds() + " s in all to get ready")));
         try {
             Waiting.await("cluster " + cluster.name() + " is ready")
-                    .atMost(limit)
+                    .atMost(limit.minus(spent))
                     .until(() -> {
                         // First only the conditions that failed last time. Once they hold, all are checked together.
                         Map<Condition, List<String>> stillFailing = failing(List.copyOf(failing.keySet()));

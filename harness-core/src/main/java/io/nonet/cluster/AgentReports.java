@@ -1,0 +1,89 @@
+package io.nonet.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nonet.client.ClientException;
+import io.nonet.client.HttpApi;
+import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.Patience;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Asks a cluster's agents for their settings, and keeps each one's last answer for the time when it gives none. Thread-safe.
+ *
+ * <p>While a fault is active, an agent that has answered before is not asked again: without a leader, Consul's answer can take seconds,
+ * which would be part of what the caller measures.
+ */
+final class AgentReports {
+    private final Cluster cluster;
+    private final Map<Question, JsonNode> answers = new ConcurrentHashMap<>();
+
+    private record Question(Agent agent, NodeSpec node, String path) {}
+
+    AgentReports(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    AgentTimers timers(AgentSystem system, List<NodeSpec> nodes) {
+        String settings = system.agent() == Agent.CONSUL ? "DebugConfig" : "config";
+        List<JsonNode> reports = answers(system, nodes, "/v1/agent/self").stream()
+                .map(self -> self.path(settings))
+                .toList();
+        return new AgentTimers(
+                system.agent(),
+                reports,
+                answers(system, system.servers(), "/v1/operator/autopilot/configuration")
+                        .get(0));
+    }
+
+    /** For an agent whose settings may have changed. */
+    void forget(NodeSpec node, Agent agent) {
+        answers.keySet()
+                .removeIf(asked -> asked.agent() == agent && asked.node().equals(node));
+    }
+
+    /** One missing node if none has ever answered. Silent agents get more time only while there is no answer at all. */
+    private List<JsonNode> answers(AgentSystem system, List<NodeSpec> nodes, String path) {
+        List<Question> questions = nodes.stream()
+                .map(node -> new Question(system.agent(), node, path))
+                .toList();
+        boolean hasFaults = !cluster.directory().activeFaults().isEmpty();
+        Parallel.forEach(questions, question -> {
+            if (!hasFaults
+                    || !(answers.containsKey(question)
+                            || Silence.isExplained(cluster, question.node(), system.service()))) {
+                ask(system, question, questions);
+            }
+        });
+        List<JsonNode> found = questions.stream()
+                .flatMap(question -> Optional.ofNullable(answers.get(question)).stream())
+                .toList();
+        return found.isEmpty() ? List.of(MissingNode.getInstance()) : found;
+    }
+
+    private void ask(AgentSystem system, Question question, List<Question> all) {
+        try {
+            HttpApi api = HttpApi.at(system.url(question.node()), cluster.tls())
+                    .withHeader(
+                            "X-" + system.agent().title() + "-Token",
+                            cluster.operatorToken(system.agent()).orElse(""))
+                    .withReadFlag("stale");
+            answers.put(
+                    question,
+                    Patience.call(
+                            system.shortLimit(question.node()),
+                            limit -> api.withCallTimeout(limit)
+                                    .get(question.path())
+                                    .send()
+                                    .as(JsonNode.class),
+                            () -> all.stream().anyMatch(answers::containsKey)));
+        } catch (ClientException | MachineException e) {
+            // Its last answer stands, or else those of the others.
+        }
+    }
+}
