@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -298,8 +299,13 @@ final class Boot {
 
     /** The names of the user's configuration files for an agent; empty if there are none. */
     private String userFiles(NodeSpec node, Agent agent) {
-        return cluster.topology().configurationOf(agent, node).stream()
-                .map(ConfigurationFile::name)
+        Topology topology = cluster.topology();
+        if (!node.runs(agent)) {
+            return "";
+        }
+        return Stream.concat(
+                        topology.like().map(like -> "the settings of " + like.folder()).stream(),
+                        topology.configurationOf(agent, node).stream().map(ConfigurationFile::name))
                 .collect(Collectors.joining(", "));
     }
 

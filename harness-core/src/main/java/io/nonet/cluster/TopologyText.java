@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
@@ -18,6 +19,7 @@ import io.nonet.topology.Role;
 import io.nonet.topology.Subnet;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.topology.internal.AgentProfiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,7 @@ public final class TopologyText {
         if (topology.clientDisks()) {
             label.put("client-disks", true);
         }
+        topology.like().ifPresent(like -> write(like, label.putObject("like")));
         ArrayNode nodes = label.putArray("nodes");
         topology.nodes().forEach(node -> write(node, nodes.addObject()));
         for (List<NodeSpec> earlier : topology.earlierNodes()) {
@@ -69,6 +72,31 @@ public final class TopologyText {
             label.set("addresses", JSON.valueToTree(addresses.byNode()));
         }
         return label.toString();
+    }
+
+    private static void write(AgentProfiles like, ObjectNode json) {
+        ArrayNode profiles = json.put("folder", like.folder()).putArray("profiles");
+        for (AgentProfiles.Profile profile : like.profiles()) {
+            ArrayNode nodes = profiles.addObject()
+                    .put("agent", profile.agent().name())
+                    .put("hcl", profile.hcl())
+                    .putArray("nodes");
+            profile.nodes().forEach(node -> write(node, nodes.addObject()));
+        }
+    }
+
+    private static AgentProfiles like(JsonNode json) {
+        return new AgentProfiles(
+                json.required("folder").asText(),
+                valuesOf(json.required("profiles"))
+                        .map(profile -> new AgentProfiles.Profile(
+                                Agent.valueOf(profile.required("agent").asText()),
+                                valuesOf(profile.required("nodes"))
+                                        .map(TopologyText::node)
+                                        .toList(),
+                                profile.required("hcl").asText()))
+                        .toList(),
+                List.of());
     }
 
     /** A node of one role is written as the first release wrote it, so that release can still use and remove such a cluster. */
@@ -152,7 +180,8 @@ public final class TopologyText {
                     valuesOf(label.path("earlier-nodes"))
                             .map(nodes ->
                                     valuesOf(nodes).map(TopologyText::node).toList())
-                            .toList()));
+                            .toList(),
+                    Optional.ofNullable(label.get("like")).map(TopologyText::like)));
         } catch (JsonProcessingException | RuntimeException e) {
             return Optional.empty();
         }

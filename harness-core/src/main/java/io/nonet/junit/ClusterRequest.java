@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Keep;
+import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.observe.FileErrors;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
@@ -16,14 +17,19 @@ import io.nonet.topology.VersionRange;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TextDecoder;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.AgentProfiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -48,7 +54,7 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
      * @throws TopologyException if the file or a version is wrong
      */
     static ClusterRequest of(Class<?> test, NonetTest annotation) {
-        Topology inFile = topology(test, annotation.config());
+        Topology inFile = topology(test, annotation.config(), annotation.like());
         TopologyBuilder builder = inFile.toBuilder()
                 .consul(inFile.hasConsul() && !annotation.noConsul())
                 .acl(inFile.acl() || annotation.acl())
@@ -96,14 +102,30 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
                 && topology.drivers(client).contains(Driver.RAW_EXEC);
     }
 
-    /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if it is empty. */
-    static Topology topology(Class<?> test, String config) {
+    /** Reads {@code config}: a resource relative to the class, or else a file. Nine nodes if both are empty. */
+    static Topology topology(Class<?> test, String config, String like) {
+        Optional<Topology> derived = like.isEmpty() ? Optional.empty() : Optional.of(like(test, like));
         if (config.isEmpty()) {
-            return Topology.nineNodes();
+            return derived.orElseGet(Topology::nineNodes);
         }
         String folder = config.substring(0, config.lastIndexOf('/') + 1);
+        UnaryOperator<String> beside = named -> named.startsWith("/") ? named : folder + named;
         return TopologyFile.parse(
-                config, text(test, config), named -> text(test, named.startsWith("/") ? named : folder + named));
+                config,
+                text(test, config),
+                named -> text(test, beside.apply(named)),
+                inFile -> derived.or(() -> inFile.map(named -> like(test, beside.apply(named)))));
+    }
+
+    private static Topology like(Class<?> test, String folder) {
+        URL resource = test.getResource(folder);
+        if (resource == null) {
+            return AgentFolder.read(Path.of(folder), folder);
+        }
+        if (!resource.getProtocol().equals("file")) {
+            throw new TopologyException(folder, "a folder on the disk", "one in an archive");
+        }
+        return AgentFolder.read(Path.of(URI.create(resource.toString())), folder);
     }
 
     private static String text(Class<?> test, String config) {
@@ -197,6 +219,13 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
             if (!acceptsVersions(agent, found)) {
                 compare(differences, agent.label(), topology.versionsOf(agent), found.versionsOf(agent));
             }
+        }
+        if (topology.like().isPresent()
+                && !topology.like()
+                        .map(AgentProfiles::profiles)
+                        .equals(found.like().map(AgentProfiles::profiles))) {
+            differences.add("its agents do not have the settings of "
+                    + topology.like().get().folder());
         }
         if (!topology.configuration().equals(found.configuration())
                 && !topology.configuration().isEmpty()) {

@@ -34,6 +34,9 @@ public @interface NonetTest {
      */
     String config() default "";
 
+    /** A folder with the files of your agents, found as {@link #config} is. The cluster gets their roles and behaviour. Empty for the topology's. */
+    String like() default "";
+
     /** The nodes by name: {@code nine}, {@code three} or {@code single}; empty for the topology's. */
     String layout() default "";
 

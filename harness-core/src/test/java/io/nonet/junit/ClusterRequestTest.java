@@ -92,21 +92,21 @@ class ClusterRequestTest {
 
     @Test
     void hasNineNodesWithoutAFile() {
-        assertThat(ClusterRequest.topology(ClusterRequestTest.class, "")).isEqualTo(Topology.nineNodes());
+        assertThat(ClusterRequest.topology(ClusterRequestTest.class, "", "")).isEqualTo(Topology.nineNodes());
     }
 
     @Test
     void readsAFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("small.yaml"), "datacenter: somewhere\n");
 
-        assertThat(ClusterRequest.topology(ClusterRequestTest.class, file.toString())
+        assertThat(ClusterRequest.topology(ClusterRequestTest.class, file.toString(), "")
                         .datacenter())
                 .isEqualTo("somewhere");
     }
 
     @Test
     void saysWhereItLookedForAMissingFile() {
-        assertThatThrownBy(() -> ClusterRequest.topology(ClusterRequestTest.class, "absent.yaml"))
+        assertThatThrownBy(() -> ClusterRequest.topology(ClusterRequestTest.class, "absent.yaml", ""))
                 .isInstanceOf(EnvironmentUnusableException.class)
                 .hasMessageContainingAll(
                         "absent.yaml",

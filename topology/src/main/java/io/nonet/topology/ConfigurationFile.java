@@ -1,5 +1,6 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.SettingTable;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -18,7 +19,7 @@ import java.util.function.UnaryOperator;
 public record ConfigurationFile(Agent agent, Set<Role> roles, String name, String text) {
     /**
      * @throws TopologyException if the file is empty or not text, a role does not run the agent, or the file sets a key that Nonet sets
-     *     for each node, such as ports and certificates; the message has the line and the key
+     *     for each node, such as ports and certificates; the message has all such keys with their lines
      */
     public ConfigurationFile {
         if (!name.matches("(?s).*\\.(hcl|json)")) {
@@ -39,7 +40,7 @@ public record ConfigurationFile(Agent agent, Set<Role> roles, String name, Strin
                 throw new TopologyException(name, "a role that runs " + agent.label(), role.label());
             }
         }
-        ReservedKeys.requireNone(agent, name, text);
+        SettingTable.requireNoneRefused(agent, name, text);
     }
 
     /** A file for the nodes of these roles; without any, for every node that runs the agent. */

@@ -1,8 +1,9 @@
 package io.nonet.topology;
 
+import io.nonet.topology.internal.AgentSetting;
+import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.internal.ConfigurationReader;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /**
  * The configuration keys that an agent reads again when it is reloaded: by {@code reloadConfigInternal} in {@code agent/agent.go} of Consul
@@ -50,10 +51,8 @@ final class ReloadedKeys {
 
     /** The other keys of a configuration, each with no more than the block around it, in the order of the text. */
     static List<String> others(Agent agent, String file, String text) {
-        Set<String> all = new ConfigurationKeys(file, text).found.keySet();
-        return all.stream()
-                .filter(key -> all.stream().noneMatch(other -> other.startsWith(key + ".")))
-                .map(key -> key.toLowerCase(Locale.ROOT))
+        return AgentSettings.innermost(ConfigurationReader.read(file, text)).stream()
+                .map(AgentSetting::key)
                 .filter(key -> (agent == Agent.CONSUL ? CONSUL : NOMAD)
                         .stream().noneMatch(reloaded -> (key + ".").startsWith(reloaded + ".")))
                 .map(key -> key.replaceFirst("^([^.]*\\.[^.]*)\\..*", "$1"))

@@ -2,6 +2,7 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.topology.internal.AgentProfiles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param subnet the network of the nodes; empty lets the provisioner choose a free one
  * @param nodes in the order in which they get their addresses
  * @param versions of the agents
- * @param raftMultiplier multiplies Raft's time-outs in Consul and Nomad: from 1 (fastest) to 10
+ * @param raftMultiplier multiplies Raft's time-outs in Consul and Nomad: from 1 (fastest) to 10. With {@code like}, the larger of both
  * @param drivers the task drivers of the Nomad clients, unless a node has its own
  * @param configuration your own configuration files for the agents, in the order in which they are read
  * @param nodeVersions different versions on some of the nodes; if several apply to a node, the last one wins
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param vaultVersion the version of that server, if it has or gets one
  * @param clientDisks whether each Nomad client keeps its allocations on a disk of its own, which a fault can fill
  * @param earlierNodes the nodes at the launch, and after each change but the last; empty unless {@link #withNodes} made it
+ * @param like present if {@link TopologyBuilder#like} has given the agents your behaviour; its content is internal
  */
 public record Topology(
         String name,
@@ -57,7 +59,8 @@ public record Topology(
         boolean vault,
         String vaultVersion,
         boolean clientDisks,
-        List<List<NodeSpec>> earlierNodes) {
+        List<List<NodeSpec>> earlierNodes,
+        Optional<AgentProfiles> like) {
     static final int MOST_CLIENTS = 50;
     /** Five, and two that replace some of them. */
     private static final int MOST_SERVERS = 7;
@@ -103,6 +106,48 @@ public record Topology(
             throw new TopologyException("connect", "a cluster with Consul", "none")
                     .saying("Connect is a part of Consul, which this cluster leaves out. Remove one of both.");
         }
+    }
+
+    /** A topology whose agents have Nonet's own behaviour. */
+    public Topology(
+            String name,
+            String datacenter,
+            String region,
+            Optional<Subnet> subnet,
+            List<NodeSpec> nodes,
+            Versions versions,
+            int raftMultiplier,
+            Set<Driver> drivers,
+            List<ConfigurationFile> configuration,
+            List<NodeVersion> nodeVersions,
+            boolean acl,
+            boolean plainApi,
+            boolean offline,
+            boolean connect,
+            boolean vault,
+            String vaultVersion,
+            boolean clientDisks,
+            List<List<NodeSpec>> earlierNodes) {
+        this(
+                name,
+                datacenter,
+                region,
+                subnet,
+                nodes,
+                versions,
+                raftMultiplier,
+                drivers,
+                configuration,
+                nodeVersions,
+                acl,
+                plainApi,
+                offline,
+                connect,
+                vault,
+                vaultVersion,
+                clientDisks,
+                earlierNodes,
+                Optional.empty());
     }
 
     /** A topology that has no ACLs, plain API, Connect or Vault, and is not offline. */
@@ -281,7 +326,8 @@ public record Topology(
                 vault,
                 vaultVersion,
                 clientDisks,
-                earlier);
+                earlier,
+                like);
     }
 
     /** The versions that a node runs. */

@@ -2,7 +2,9 @@ package io.nonet.topology;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.DerivedCluster;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -47,6 +49,7 @@ public final class TopologyBuilder {
     private Optional<Subnet> subnet = Optional.empty();
     private Versions versions = Versions.DEFAULT;
     private int raftMultiplier = 1;
+    private Optional<AgentProfiles> like = Optional.empty();
     private Set<Driver> drivers = EnumSet.allOf(Driver.class);
     private final List<ConfigurationFile> files = new ArrayList<>();
     private final List<NodeVersion> nodeVersions = new ArrayList<>();
@@ -86,8 +89,40 @@ public final class TopologyBuilder {
         versions = topology.versions();
         raftMultiplier = topology.raftMultiplier();
         drivers = topology.drivers();
+        like = topology.like();
         files.addAll(topology.configuration());
         nodeVersions.addAll(topology.nodeVersions());
+    }
+
+    /**
+     * Makes the cluster like yours, from the files of your agents. They replace the nodes, datacenter, region, drivers, ACLs, Connect and
+     * Vault so far, and later calls override those. The agents get your behaviour, and else the vendor's defaults. No address or secret of
+     * the files is kept.
+     *
+     * @param folder their folder's name, for messages and reports
+     * @param texts the files, by their paths below that folder, such as {@code edge/nomad.d/client.hcl}
+     */
+    public TopologyBuilder like(String folder, Map<String, String> texts) {
+        DerivedCluster derived = DerivedCluster.of(folder, texts);
+        like = Optional.of(derived.profiles());
+        raftMultiplier = derived.raftMultiplier();
+        return nodes(derived.nodes())
+                .consul(derived.nodes().get(0).runs(Agent.CONSUL))
+                .datacenter(derived.datacenter())
+                .region(derived.region())
+                .drivers(derived.drivers())
+                .acl(derived.acl())
+                .connect(derived.connect())
+                .vault(derived.vault());
+    }
+
+    /** Gives the agents the behaviour that another topology has from your files. Does nothing if it has none. */
+    public TopologyBuilder like(Topology other) {
+        if (other.like().isPresent()) {
+            like = other.like();
+            raftMultiplier = other.raftMultiplier();
+        }
+        return this;
     }
 
     /** The cluster's name: a DNS label of at most 40 characters. */
@@ -244,6 +279,7 @@ public final class TopologyBuilder {
     public TopologyBuilder raftMultiplier(int value) {
         Topology.requireRaftMultiplier(value);
         raftMultiplier = value;
+        like = like.map(profiles -> profiles.withRaftMultiplier(value));
         return this;
     }
 
@@ -289,7 +325,8 @@ public final class TopologyBuilder {
                 vault,
                 vaultVersion,
                 clientDisks,
-                List.of());
+                List.of(),
+                like);
         for (UnaryOperator<Topology> change : versionChanges) {
             topology = change.apply(topology);
         }
@@ -300,7 +337,8 @@ public final class TopologyBuilder {
     private List<NodeSpec> nodes() {
         Stream<NodeSpec> plain =
                 Stream.of(Role.values()).flatMap(role -> namesOf(role).stream().map(node -> new NodeSpec(node, role)));
-        return Stream.concat(plain, grouped.stream())
+        List<NodeSpec> stated = Stream.concat(plain, grouped.stream()).toList();
+        return like.map(profiles -> profiles.adopt(stated)).orElse(stated).stream()
                 .filter(node -> consul || node.runs(Agent.NOMAD))
                 .map(node -> new NodeSpec(
                         node.name(), consul ? NodeSpec.withConsul(node.runs()) : withoutConsul(node), node.client()))
@@ -325,6 +363,16 @@ public final class TopologyBuilder {
 
     private TopologyBuilder count(Role role, int count) {
         Topology.requireCount(role, count);
+        if (like.isPresent()) {
+            // The number overrides the derived one.
+            grouped.removeIf(node -> node.roles().equals(List.of(role)));
+            grouped.replaceAll(node -> new NodeSpec(
+                    node.name(),
+                    node.runs().stream()
+                            .filter(runs -> !runs.equals(role.label()))
+                            .toList(),
+                    role == Role.NOMAD_CLIENT ? ClientSettings.DEFAULT : node.client()));
+        }
         names.put(role, numbered(role, count));
         return this;
     }

@@ -1,7 +1,9 @@
 package io.nonet.topology;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A value of a topology is invalid. The message names its key, and says what is wrong with it. */
 public final class TopologyException extends RuntimeException {
@@ -21,16 +23,21 @@ public final class TopologyException extends RuntimeException {
     /** Empty if the message is made of what was expected and found. */
     private final String sentences;
 
+    /** The lines after the first, each with a line feed before it. */
+    private final String details;
+
     /** Describes an invalid value. Control characters are escaped, and long texts are cut. */
     public TopologyException(String rule, String expected, String found) {
-        this(rule, expected, found, "");
+        this(rule, expected, found, "", "");
     }
 
-    private TopologyException(String rule, String expected, String found, String sentences) {
+    private TopologyException(String rule, String expected, String found, String sentences, String details) {
         super(printable(rule, LONGEST_RULE) + ": "
                 + (sentences.isEmpty()
                         ? "expected " + printable(expected, LONGEST_RULE) + ", found " + printable(found, LONGEST_FOUND)
-                        : printable(sentences, LONGEST_RULE)));
+                        : printable(sentences, LONGEST_RULE))
+                + details);
+        this.details = details;
         this.sentences = sentences;
         this.rule = printable(rule, LONGEST_RULE);
         this.expected = printable(expected, LONGEST_RULE);
@@ -39,12 +46,24 @@ public final class TopologyException extends RuntimeException {
 
     /** The same error with a message that gives the reason and the remedy, after the key. */
     public TopologyException saying(String reasonAndRemedy) {
-        return new TopologyException(rule, expected, found, reasonAndRemedy);
+        return saying(reasonAndRemedy, List.of());
+    }
+
+    /** The same, with further lines, such as one for each place. */
+    public TopologyException saying(String reasonAndRemedy, List<String> lines) {
+        return new TopologyException(
+                rule,
+                expected,
+                found,
+                reasonAndRemedy,
+                lines.stream()
+                        .map(line -> "\n  " + printable(line, LONGEST_RULE))
+                        .collect(Collectors.joining()));
     }
 
     /** The same error about another key. */
     public TopologyException about(String key) {
-        return new TopologyException(key, expected, found, sentences);
+        return new TopologyException(key, expected, found, sentences, details);
     }
 
     /** The key that is wrong, as in a topology file, such as {@code consul-servers}. */

@@ -34,8 +34,8 @@ final class DefaultTopologyFile {
         String text = InputFile.text(file);
         try {
             // The agents' configuration files do not matter for the name.
-            return Optional.of(
-                    TopologyFile.parse(file.toString(), text, named -> "{}").name());
+            return Optional.of(TopologyFile.parse(file.toString(), text, named -> "{}", like -> Optional.empty())
+                    .name());
         } catch (TopologyFileException e) {
             // A typing error in another line must not make nonet down remove another cluster.
             return NAME_LINE.matcher(text).results().findFirst().map(line -> line.group(1));

@@ -17,6 +17,7 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Option;
             "  ./nonet up --name other --ttl 8h",
             "  ./nonet up --consul 1.13.9 --nomad 1.4.3",
             "  ./nonet up --binaries ~/go/bin",
+            "  ./nonet up --like production --dry-run",
             "  ./nonet up --config small.yaml --wait 60s --json",
             "  ./nonet up --consul-config limits.hcl --nomad-config nomad-client=volumes.hcl",
             "  ./nonet up --on digitalocean --region sgp1 --max-cost 0.15 --dry-run",
@@ -106,7 +108,8 @@ public final class UpCommand extends CliCommand {
 
     @Option(
             names = "--dry-run",
-            description = "On DigitalOcean: only check whether the launch is possible, and what it costs.")
+            description =
+                    "Launch nothing. With --like, list what becomes of each setting. On DigitalOcean, check whether the launch is possible, and what it costs.")
     private boolean dryRun;
 
     @Mixin
@@ -124,15 +127,20 @@ public final class UpCommand extends CliCommand {
         require("--wait", limit, LONGEST_WAIT);
         CloudLaunch.OPTIONS.forEach(provider::requireCloudFor);
         Optional<String> binaries = options.choice().binaries();
-        provider.requireCloudFor("--dry-run");
+
         if (options.choice().binaries().filter(provider::isWord).isPresent()) {
             options.choice().ignoreBinaries();
         }
         Topology topology = topology();
         warn(Release.warnings(topology));
+        if (topology.like().isEmpty()) {
+            provider.requireCloudFor("--dry-run");
+        } else if (dryRun) {
+            LikeSummary.listing(topology).forEach(json ? terminal::say : terminal::print);
+        }
         if (provider.isCloud()) {
             launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));
-        } else {
+        } else if (!dryRun) {
             launchOnDocker(topology);
         }
         // Else the clients pull Envoy's image once a job needs it.

@@ -100,7 +100,7 @@ public final class MachineFiles {
         List<MachineFile> files = new ArrayList<>();
         for (ConfigurationFile file : configuration) {
             String path = "/etc/%s.d/user-%02d-%s".formatted(agent.label(), files.size() + 1, file.plainName());
-            files.add(new MachineFile(path, file.text(), NodeFiles.SECRET));
+            files.add(new MachineFile(path, NodeFiles.textOf(file), NodeFiles.SECRET));
         }
         return files;
     }

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 
@@ -26,11 +28,13 @@ import java.util.function.UnaryOperator;
 public final class TopologyFile {
     private final YamlReader yaml;
     private final GroupsReader groups;
-    private final TopologyBuilder builder = Topology.builder();
+    private final TopologyBuilder builder;
+    private Optional<String> like = Optional.empty();
     /** Applied after the layout, wherever that stands in the file. */
     private final List<Runnable> counts = new ArrayList<>();
 
-    private TopologyFile(String file, String text) {
+    private TopologyFile(String file, String text, TopologyBuilder builder) {
+        this.builder = builder;
         yaml = new YamlReader(text, (line, column, broken) -> new TopologyFileException(file, line, column, broken));
         groups = new GroupsReader(yaml);
     }
@@ -61,17 +65,49 @@ public final class TopologyFile {
      * @throws TopologyFileException as above, and if a configuration file is invalid
      */
     public static Topology parse(String fileName, String yaml, UnaryOperator<String> files) {
-        return new TopologyFile(fileName, yaml).read(files);
+        return parse(
+                fileName,
+                yaml,
+                files,
+                like -> like.map(folder -> {
+                    throw new TopologyException(
+                            "like", "no such key, because this topology was read without its folder", folder);
+                }));
+    }
+
+    /**
+     * Reads a topology that may be like the user's cluster. The file's other keys override what is derived. Other parameters and errors are those
+     * of {@link #parse(String, String, UnaryOperator)}.
+     *
+     * @param like gets the value of that key, if any, and returns the topology that {@link TopologyBuilder#like} has made, if any
+     */
+    public static Topology parse(
+            String fileName,
+            String yaml,
+            UnaryOperator<String> files,
+            Function<Optional<String>, Optional<Topology>> like) {
+        TopologyFile file = new TopologyFile(fileName, yaml, Topology.builder()).read(files);
+        Optional<Topology> derived;
+        try {
+            derived = like.apply(file.like);
+        } catch (TopologyException e) {
+            throw e.rule().equals("like") ? file.yaml.located(e) : e;
+        }
+        return derived.map(base -> new TopologyFile(fileName, yaml, base.toBuilder()).read(files))
+                .orElse(file)
+                .build();
     }
 
     /**
      * The keys that a file sets, each with its parents, such as {@code versions} and {@code versions.nomad}. They tell a value that the file
-     * states from the same value by default. Parameters and errors are those of {@link #parse(String, String, UnaryOperator)}.
+     * states from the same value by default. Parameters and errors are those of {@link #parse(String, String, UnaryOperator)},
+     * but it does not check that the values fit together.
      */
     public static Set<String> keys(String fileName, String yaml, UnaryOperator<String> files) {
-        TopologyFile file = new TopologyFile(fileName, yaml);
-        file.read(files);
-        return file.yaml.keys();
+        return new TopologyFile(fileName, yaml, Topology.builder())
+                .read(files)
+                .yaml
+                .keys();
     }
 
     /**
@@ -83,7 +119,7 @@ public final class TopologyFile {
         return TopologyWriter.write(topology);
     }
 
-    private Topology read(UnaryOperator<String> files) {
+    private TopologyFile read(UnaryOperator<String> files) {
         Map<String, Value> versions = new LinkedHashMap<>();
         Map<String, Value> configuration = new LinkedHashMap<>();
         for (Agent agent : Agent.values()) {
@@ -119,11 +155,16 @@ public final class TopologyFile {
         keys.put("connect", yaml.truth(builder::connect));
         keys.put("vault", yaml.truth(builder::vault));
         keys.put("client-disks", yaml.truth(builder::clientDisks));
+        keys.put("like", yaml.text(folder -> like = Optional.of(folder)));
         // nonet try reads these.
         keys.put("defaults", yaml.anything());
         keys.put("jobs", yaml.anything());
         keys.put("exclude", yaml.anything());
         yaml.document(yaml.mapping(keys));
+        return this;
+    }
+
+    private Topology build() {
         try {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);

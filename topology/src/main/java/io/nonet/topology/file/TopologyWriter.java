@@ -22,7 +22,7 @@ final class TopologyWriter {
     private TopologyWriter() {}
 
     static String write(Topology topology) {
-        if (!topology.configuration().isEmpty()) {
+        if (!topology.configuration().isEmpty() || topology.like().isPresent()) {
             throw new IllegalArgumentException("Expected a topology without configuration files");
         }
         TopologyWriter writer = new TopologyWriter();

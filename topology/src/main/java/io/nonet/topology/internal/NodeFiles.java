@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.Agent;
+import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.LinkTable;
 import io.nonet.topology.ListenedLink;
 import io.nonet.topology.NodeSpec;
@@ -28,6 +29,9 @@ public final class NodeFiles {
     public static final int SECRET = 0600;
     public static final int PUBLIC = 0644;
     static final int EXECUTABLE = 0755;
+
+    /** Room for the links of the largest cluster. */
+    private static final String LINK_PORTS = "20000-20499";
 
     final Topology topology;
     final NodeSpec node;
@@ -81,6 +85,11 @@ public final class NodeFiles {
                     .withObject("/client/reserved")
                     .put("reserved_ports", String.join(",", files.reservedPorts));
         }
+        for (Agent agent : Agent.values()) {
+            if (topology.like().isPresent() && node.runs(agent)) {
+                UserBehaviour.apply(topology.like().get(), files, agent);
+            }
+        }
         StringBuilder environment = new StringBuilder();
         files.variables.forEach((name, value) ->
                 environment.append(name).append('=').append(value).append('\n'));
@@ -89,6 +98,11 @@ public final class NodeFiles {
         files.configurations.forEach(
                 (path, json) -> files.file(path, json.toPrettyString().replace("${", "\\u0024{") + "\n", SECRET));
         return files.files;
+    }
+
+    /** The text of a user's file on a node. Its reserved ports replace Nonet's, so it gets those of the links, which are among the dynamic ones. */
+    public static String textOf(ConfigurationFile file) {
+        return file.text().replaceAll("(?i)\\breserved_ports\"?\\s*[=:]\\s*\"(?= *\\d)", "$0" + LINK_PORTS + ",");
     }
 
     /** The variable of {@link #ENVIRONMENT} with the version of an agent. */

@@ -51,6 +51,13 @@ abstract class NomadComponent implements Component {
         config.put("leave_on_terminate", false);
         config.put("leave_on_interrupt", false);
         config.put("log_level", "INFO");
+        files.file("/etc/service/nomad/control/t", stopScript(topology), NodeFiles.EXECUTABLE);
+    }
+
+    /** The vendor's unit stops Nomad with SIGINT. Runit sends SIGTERM if this script fails. */
+    private static String stopScript(Topology topology) {
+        String ifAskedFor = "grep -Eqs '^[^#/]*leave_on_interrupt\"? *[=:] *\"?true' /etc/nomad.d/user-* && ";
+        return "#!/bin/sh\n" + (topology.like().isPresent() ? "" : ifAskedFor) + "kill -INT \"$(cat supervise/pid)\"\n";
     }
 
     /**

@@ -7,6 +7,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
+import io.nonet.topology.internal.Component.Peers;
 import java.util.List;
 import java.util.Map;
 
@@ -30,13 +31,14 @@ final class NomadServer extends NomadComponent {
                 new Peers(topology.nomadServers(), Port.NOMAD_SERF));
     }
 
-    /** It registers itself. */
+    /** It registers itself, and may look up the other servers. */
     @Override
     public Map<String, List<String>> consulTokens(Topology topology, NodeSpec node) {
         return Map.of(
                 TokenNames.of(Agent.NOMAD, node),
                 List.of(
                         ConsulComponent.rule("agent", node.name(), "read"),
+                        ConsulComponent.rule("node_prefix", "", "read"),
                         ConsulComponent.rule("service", "nomad", "write")));
     }
 

@@ -7,6 +7,7 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONFIG;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONNECT;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.CONSUL;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.LAYOUT;
+import static io.nonet.pipeline.internal.cluster.TopologyKeys.LIKE;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NOMAD;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONFIG;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.NO_CONSUL;
@@ -15,6 +16,7 @@ import static io.nonet.pipeline.internal.cluster.TopologyKeys.PLAIN_API;
 import static io.nonet.pipeline.internal.cluster.TopologyKeys.VAULT;
 
 import io.nonet.cluster.VersionCheck;
+import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.jobs.internal.settings.InputKeys;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
@@ -32,6 +34,7 @@ import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.Versions;
 import io.nonet.topology.file.TopologyFile;
+import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -40,6 +43,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -52,6 +56,7 @@ import java.util.stream.Stream;
  */
 public final class TopologyChoice {
     private static final List<String> OF_NODES = List.of(
+            "like",
             "groups",
             "consul-servers",
             "nomad-servers",
@@ -69,6 +74,13 @@ public final class TopologyChoice {
     private boolean offline;
     private Optional<String> binaries;
     private boolean isRead;
+
+    /** What has been said about the agents' files, also by the choices that this one has lent its file to. */
+    private final Set<List<String>> told;
+
+    /** The cluster of {@code --like}. */
+    private Optional<Topology> derived = Optional.empty();
+
     private Optional<ReadFile> file = Optional.empty();
     /** The versions of the image that was built for {@code --binaries}. */
     private Optional<Versions> own = Optional.empty();
@@ -90,6 +102,7 @@ public final class TopologyChoice {
         this.host = host;
         this.settings = settings;
         this.lender = lender;
+        this.told = lender.map(other -> other.told).orElseGet(ConcurrentHashMap::newKeySet);
         this.layout = settings.choice(LAYOUT, Layout.class);
         this.offline = settings.isOn(OFFLINE) || settings.isOn(InputKeys.STAND_INS);
         this.binaries = settings.text(BINARIES);
@@ -128,12 +141,12 @@ public final class TopologyChoice {
 
     /** The options that choose nodes and settings, as words of a command line. */
     public List<String> shapeWords() {
-        return wordsOf(LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
+        return wordsOf(LIKE, LAYOUT, NO_CONSUL, ACL, PLAIN_API, OFFLINE, CONNECT, CLIENT_DISKS, VAULT);
     }
 
     /** Those that choose nodes. */
     public List<String> nodeWords() {
-        return wordsOf(LAYOUT, NO_CONSUL);
+        return wordsOf(LIKE, LAYOUT, NO_CONSUL);
     }
 
     private List<String> wordsOf(Key... keys) {
@@ -144,7 +157,8 @@ public final class TopologyChoice {
     /** Whether an option or the file chooses a layout, groups of nodes, or Nomad alone. */
     public boolean choosesLayout() {
         return !nodeWords().isEmpty()
-                || read().filter(found -> !Collections.disjoint(found.keys(), List.of("layout", "groups", "consul")))
+                || read().filter(found ->
+                                !Collections.disjoint(found.keys(), List.of("like", "layout", "groups", "consul")))
                         .isPresent();
     }
 
@@ -156,8 +170,9 @@ public final class TopologyChoice {
 
     /** Whether Nonet may choose the settings of the clients: no topology was chosen with {@code --config}, and {@code nonet.yaml} says nothing about them. */
     public boolean leavesClientsOpen() {
-        return read().filter(found -> found.isChosen() || !Collections.disjoint(found.keys(), OF_NODES))
-                .isEmpty();
+        return !settings.has(LIKE)
+                && read().filter(found -> found.isChosen() || !Collections.disjoint(found.keys(), OF_NODES))
+                        .isEmpty();
     }
 
     /** Checks that a running cluster is offline if the command line asks for that. */
@@ -236,11 +251,14 @@ public final class TopologyChoice {
      * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
      */
     public Topology topology() {
-        Topology inFile = inFile().orElseGet(Topology::nineNodes);
+        Topology inFile = inFile().or(() -> derived).orElseGet(Topology::nineNodes);
         if (settings.isOn(NO_CONSUL) && settings.has(CONSUL)) {
             throw CONSUL.wrong("expected without --no-consul");
         }
         TopologyBuilder builder = inFile.toBuilder().consul(inFile.hasConsul() && !settings.isOn(NO_CONSUL));
+        if (settings.isOn(NO_CONSUL) && inFile.like().isPresent()) {
+            builder.connect(false);
+        }
         return usable(withOptions(layout.map(builder::layout).orElse(builder).build()));
     }
 
@@ -259,7 +277,9 @@ public final class TopologyChoice {
      * @throws io.nonet.cluster.EnvironmentUnusableException if Nonet does not launch clusters of these versions
      */
     public Topology applyTo(Topology needed) {
-        return usable(withOptions(read().map(found -> withFile(needed, found)).orElse(needed)));
+        return usable(withOptions(read().map(found -> withFile(needed, found.topology(), found.keys()))
+                .or(() -> derived.map(source -> withFile(needed, source, Set.of())))
+                .orElse(needed)));
     }
 
     /**
@@ -315,6 +335,8 @@ public final class TopologyChoice {
 
     private Optional<ReadFile> read() {
         if (!isRead) {
+            derived = settings.path(LIKE)
+                    .map(folder -> AgentFolder.read(host.folder().resolve(folder), folder.toString()));
             file = readFile();
             if (ownVault().isEmpty() || Stream.of(Agent.values()).anyMatch(this::hasOwnProgram)) {
                 own = binaries.map(folder -> buildOwnImage(Path.of(folder)));
@@ -333,7 +355,9 @@ public final class TopologyChoice {
             return Optional.of(parse(host.folder().resolve(config), config.toString(), true));
         }
         if (lender.isPresent()) {
-            return lender.get().read();
+            return lender.get()
+                    .read()
+                    .map(found -> derived.isEmpty() ? found : parse(found.path(), found.name(), found.isChosen()));
         }
         List<Path> found = settings.isOn(NO_CONFIG) ? List.of() : defaultFiles(host.folder());
         if (found.isEmpty()) {
@@ -347,11 +371,16 @@ public final class TopologyChoice {
         return Optional.of(parse(found.get(0), name, false));
     }
 
-    private static ReadFile parse(Path path, String name, boolean isNamed) {
+    private ReadFile parse(Path path, String name, boolean isNamed) {
         String text = InputFile.text(path);
         UnaryOperator<String> files = named -> InputFile.text(path.resolveSibling(named));
         Set<String> keys = TopologyFile.keys(name, text, files);
-        return new ReadFile(path, name, TopologyFile.parse(name, text, files), keys, isNamed && !keys.contains("jobs"));
+        Topology topology = TopologyFile.parse(
+                name,
+                text,
+                files,
+                like -> derived.or(() -> like.map(named -> AgentFolder.read(path.resolveSibling(named), named))));
+        return new ReadFile(path, name, topology, keys, isNamed && !keys.contains("jobs"));
     }
 
     private Versions buildOwnImage(Path folder) {
@@ -404,9 +433,9 @@ public final class TopologyChoice {
                 .toList();
     }
 
-    private static Topology withFile(Topology needed, ReadFile file) {
-        Topology source = file.topology();
+    private static Topology withFile(Topology needed, Topology source, Set<String> keys) {
         Topology changed = needed.toBuilder()
+                .like(source)
                 .acl(needed.acl() || source.acl())
                 .plainApi(needed.plainApi() || source.plainApi())
                 .offline(needed.offline() || source.offline())
@@ -417,7 +446,7 @@ public final class TopologyChoice {
                 .configuration(source.configuration().toArray(ConfigurationFile[]::new))
                 .build();
         for (Agent agent : Agent.values()) {
-            if (file.keys().contains("versions." + agent.label())) {
+            if (keys.contains("versions." + agent.label())) {
                 changed = changed.withVersion(agent, source.versions().of(agent));
             }
         }
@@ -469,6 +498,10 @@ public final class TopologyChoice {
 
     private Topology usable(Topology topology) {
         VersionCheck.requireUsable(topology);
+        List<String> summary = LikeSummary.brief(topology);
+        if (told.add(summary)) {
+            summary.forEach(line -> host.say("nonet: " + line));
+        }
         return withOwnVault(topology);
     }
 

@@ -12,6 +12,10 @@ public final class TopologyKeys {
 
     public static final Key NO_CONFIG = Key.flag("no-config", "Ignore nonet.yaml.");
 
+    public static final Key LIKE = Key.text(
+            "like",
+            "FOLDER",
+            "A folder with the files of your Consul and Nomad agents. The cluster gets their roles and behaviour, but none of their addresses or secrets.");
     public static final Key LAYOUT = Key.text(
                     "layout",
                     "NAME",
@@ -56,6 +60,7 @@ public final class TopologyKeys {
     public static final List<Key> ALL = List.of(
             CONFIG,
             NO_CONFIG,
+            LIKE,
             LAYOUT,
             NO_CONSUL,
             ACL,

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.repository;
 
+import io.nonet.cluster.internal.AgentFolder;
 import io.nonet.jobs.internal.outline.FileScope;
 import io.nonet.jobs.internal.outline.ReadFiles;
 import io.nonet.jobs.internal.render.Recipe;
@@ -10,6 +11,7 @@ import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.request.TrialKeys;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFile;
 import io.nonet.topology.file.TopologyFileException;
 import java.io.IOException;
@@ -42,10 +44,17 @@ final class ChangedInputs {
     }
 
     static Topology topology(String text, Path folder, Consumer<Path> configuration) {
-        return TopologyFile.parse("", text, named -> {
-            configuration.accept(folder.resolve(named));
-            return "{}";
-        });
+        return TopologyFile.parse(
+                "",
+                text,
+                named -> {
+                    configuration.accept(folder.resolve(named));
+                    return "{}";
+                },
+                like -> like.map(named -> {
+                    configuration.accept(folder.resolve(named));
+                    return AgentFolder.read(folder.resolve(named), named);
+                }));
     }
 
     boolean feed(JobEntry job) {
@@ -81,7 +90,7 @@ final class ChangedInputs {
         List<Path> configuration = new ArrayList<>();
         try {
             topology(InputFile.text(topology), topology.resolveSibling(""), configuration::add);
-        } catch (TopologyFileException | WrongFileException e) {
+        } catch (TopologyFileException | TopologyException | WrongFileException e) {
             return true;
         }
         return configuration.stream().anyMatch(this::isChanged);

@@ -9,6 +9,7 @@ import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.pipeline.internal.host.Sources;
 import io.nonet.pipeline.internal.terraform.TerraformCode;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.TopologyFileException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -237,7 +238,7 @@ public final class ChangedJobs {
                             || ChangedInputs.topology(
                                             changes.oldText(file.path()).orElse(""), file.folder(), any -> {})
                                     .equals(topology));
-        } catch (TopologyFileException e) {
+        } catch (TopologyFileException | TopologyException e) {
             return false;
         }
     }

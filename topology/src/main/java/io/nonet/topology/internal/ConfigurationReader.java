@@ -1,32 +1,34 @@
-package io.nonet.topology;
+package io.nonet.topology.internal;
 
-import io.nonet.topology.internal.HclLexer;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentSetting.Form;
 import io.nonet.topology.internal.HclLexer.Dialect;
 import io.nonet.topology.internal.HclLexer.Kind;
 import io.nonet.topology.internal.HclLexer.Token;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Finds the keys of a configuration in HCL 1 or JSON.
+ * Reads the settings of a configuration in HCL 1 or JSON.
  *
  * <p>Its tokens are those of {@code hcl/scanner/scanner.go} in hashicorp/hcl 1.0, with which both agents read their files. The agents
  * check the rest of the file.
  */
-final class ConfigurationKeys {
+public final class ConfigurationReader {
+    private static final int DEEPEST = 50;
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(u\\p{XDigit}{4}|.)");
     private static final Pattern LITERAL =
             Pattern.compile("true|false|null|-?0[xX]\\p{XDigit}++|-?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
     private static final Pattern WORD = Pattern.compile("^[\\p{L}_][-.\\p{L}\\p{Nd}_]*+");
 
     private final String file;
     private final HclLexer lexer;
-    /** Each key with the keys above it, such as {@code ports.http}, and the first line where it is set; in the order of the text. */
-    final Map<String, Integer> found = new LinkedHashMap<>();
+    private final List<AgentSetting> found = new ArrayList<>();
     /** The objects and lists around the current position, innermost first. */
     private final Deque<Level> open = new ArrayDeque<>();
 
@@ -36,14 +38,22 @@ final class ConfigurationKeys {
     private boolean valueIsNext;
     private int line = 1;
 
-    /** An object or a list; its path ends with a dot unless it is empty. */
-    private record Level(String path, boolean list) {}
+    /** An object or a list, with the values in a list so far, and the number of settings before it. */
+    private record Level(List<String> path, boolean list, int line, List<String> values, int before) {}
 
-    /** @throws TopologyException if the text is neither HCL nor JSON */
-    ConfigurationKeys(String file, String text) {
+    /**
+     * All blocks and keys, in the order of the text. A list of objects counts as several blocks, and {@code null} as no value.
+     *
+     * @throws TopologyException if the text is neither HCL nor JSON
+     */
+    public static List<AgentSetting> read(String file, String text) {
+        return List.copyOf(new ConfigurationReader(file, text).found);
+    }
+
+    private ConfigurationReader(String file, String text) {
         this.file = file;
         this.lexer = new HclLexer(text, 0, text.stripLeading().startsWith("{") ? Dialect.JSON : Dialect.HCL1);
-        open.push(new Level("", false));
+        open.push(new Level(List.of(), false, 1, List.of(), 0));
         for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
             String read = token.kind() == Kind.OPENING ? string(token.text()) : token.text();
             if (!token.isBlank() && !read.equals(",")) {
@@ -84,7 +94,13 @@ final class ConfigurationKeys {
             if (!token.startsWith("<<") && !LITERAL.matcher(token).matches()) {
                 throw wrong("a text in quotation marks, a number, true or false", "something else");
             }
-            endOfValue();
+            if (token.startsWith("<<")) {
+                value(Form.TEXT, token.substring(token.indexOf('\n') + 1, token.lastIndexOf('\n') + 1));
+            } else if (token.equals("null")) {
+                endOfValue();
+            } else {
+                value(Form.LITERAL, token);
+            }
         } else {
             String rest = WORD.matcher(token).replaceFirst("");
             if (!rest.isEmpty()) {
@@ -97,22 +113,53 @@ final class ConfigurationKeys {
     /** Handles a word or a string, which is a value or a key. */
     private void word(String word) {
         if (valueIsNext || inList()) {
-            endOfValue();
+            value(
+                    Form.TEXT,
+                    ESCAPE.matcher(word).replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1)))));
             return;
         }
         if (word.indexOf('\\') >= 0) {
             throw wrong("a key without a backslash", "one with a backslash");
         }
+        if (!keys.isEmpty()) {
+            found.add(new AgentSetting(path(), Form.BLOCK, List.of(), file, line));
+        }
         keys.add(word);
-        found.putIfAbsent(open.element().path() + String.join(".", keys), line);
+    }
+
+    private static String unescaped(String escape) {
+        if (escape.length() > 2) {
+            return Character.toString(Integer.parseInt(escape.substring(1), 16));
+        }
+        int control = "bfnrt".indexOf(escape);
+        return control < 0 ? escape : "\b\f\n\r\t".substring(control, control + 1);
+    }
+
+    private List<String> path() {
+        if (open.element().path().size() + keys.size() > DEEPEST) {
+            throw wrong("at most " + DEEPEST + " blocks within each other", "more");
+        }
+        return Stream.concat(open.element().path().stream(), keys.stream()).toList();
+    }
+
+    private void value(Form form, String text) {
+        if (inList()) {
+            open.element().values().add(text);
+        } else {
+            found.add(new AgentSetting(path(), form, List.of(text), file, line));
+        }
+        endOfValue();
     }
 
     private void open(boolean list) {
         if (list && !valueIsNext && !inList()) {
             throw wrong("a key and its value", "a list");
         }
-        String path = open.element().path();
-        open.push(new Level(keys.isEmpty() ? path : path + String.join(".", keys) + ".", list));
+        List<String> path = path();
+        if (!list && !path.isEmpty()) {
+            found.add(new AgentSetting(path, Form.BLOCK, List.of(), file, line));
+        }
+        open.push(new Level(path, list, line, new ArrayList<>(), found.size()));
         endOfValue();
     }
 
@@ -120,7 +167,10 @@ final class ConfigurationKeys {
         if (open.size() == 1 || inList() != list || valueIsNext || !keys.isEmpty()) {
             throw wrong("a key and its value", "a closing bracket");
         }
-        open.pop();
+        Level closed = open.pop();
+        if (list && closed.before() == found.size()) {
+            found.add(new AgentSetting(closed.path(), Form.LIST, closed.values(), file, closed.line()));
+        }
     }
 
     private boolean inList() {

@@ -1,0 +1,112 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Addresses;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Subnet;
+import io.nonet.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The settings of one agent, in the order in which it reads them. For a key that they lack, the vendor's default holds. */
+public record AgentSettings(List<AgentSetting> all) {
+    public AgentSettings {
+        all = List.copyOf(all);
+    }
+
+    /** What the files of an agent say at the launch, with placeholders for the addresses and secrets that Nonet adds. */
+    public static AgentSettings of(Topology topology, NodeSpec node, Agent agent) {
+        NodeFiles.Secrets none = new NodeFiles.Secrets() {
+            @Override
+            public String gossipKey(Agent any) {
+                return "";
+            }
+
+            @Override
+            public String token(String name) {
+                return "";
+            }
+        };
+        List<List<AgentSetting>> files = new ArrayList<>();
+        new TreeMap<>(NodeFiles.render(topology, node, Addresses.assign(topology, Subnet.parse("10.0.0.0/24")), none))
+                .forEach((path, text) -> {
+                    if (path.startsWith("/etc/" + agent.label() + ".d/")) {
+                        files.add(ConfigurationReader.read(path, text.content()));
+                    }
+                });
+        topology.configurationOf(agent, node)
+                .forEach(file -> files.add(ConfigurationReader.read(file.name(), file.text())));
+        return merged(agent, files);
+    }
+
+    /** Consul joins the lists of several files. In Nomad, the configuration of a plugin replaces an earlier one as a whole. */
+    static AgentSettings merged(Agent agent, List<List<AgentSetting>> files) {
+        List<AgentSetting> all = new ArrayList<>();
+        for (List<AgentSetting> file : files) {
+            for (AgentSetting setting : file) {
+                if (setting.isWithin("plugin") && setting.path().size() > 3) {
+                    all.removeIf(earlier -> earlier.isWithin(
+                            setting.at(setting.path().subList(0, 3)).key()));
+                }
+            }
+            AgentSettings earlier = new AgentSettings(all);
+            for (AgentSetting setting : file) {
+                boolean isJoined = agent == Agent.CONSUL && setting.form() == AgentSetting.Form.LIST;
+                all.add(
+                        isJoined
+                                ? setting.with(
+                                        setting.form(),
+                                        Stream.concat(earlier.texts(setting.key()).stream(), setting.values().stream())
+                                                .toList())
+                                : setting);
+            }
+        }
+        return new AgentSettings(all);
+    }
+
+    /** Those of a file without the blocks that have keys. */
+    public static List<AgentSetting> innermost(List<AgentSetting> file) {
+        return IntStream.range(0, file.size())
+                .filter(i -> file.get(i).form() != AgentSetting.Form.BLOCK
+                        || i + 1 == file.size()
+                        || !file.get(i + 1).isWithin(file.get(i).key()))
+                .mapToObj(file::get)
+                .toList();
+    }
+
+    Optional<AgentSetting> last(String key) {
+        return values().filter(setting -> setting.key().equals(key)).reduce((earlier, later) -> later);
+    }
+
+    /** All but the blocks. */
+    Stream<AgentSetting> values() {
+        return all.stream().filter(setting -> setting.form() != AgentSetting.Form.BLOCK);
+    }
+
+    /** Whether one of these keys or blocks is there. */
+    public boolean has(String... keys) {
+        return all.stream().anyMatch(setting -> Stream.of(keys).anyMatch(setting::isWithin));
+    }
+
+    /** The value of a key such as {@code server.heartbeat_grace}. */
+    public Optional<String> text(String key) {
+        return last(key).map(AgentSetting::text);
+    }
+
+    public List<String> texts(String key) {
+        return last(key).map(AgentSetting::values).orElse(List.of());
+    }
+
+    public boolean isOn(String key, boolean byDefault) {
+        return last(key).map(AgentSetting::isOn).orElse(byDefault);
+    }
+
+    /** Empty unless it is a whole number above 0. */
+    Optional<Integer> positive(String key) {
+        return text(key).filter(text -> text.matches("[1-9]\\d{0,8}")).map(Integer::valueOf);
+    }
+}

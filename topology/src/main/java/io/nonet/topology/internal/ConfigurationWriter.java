@@ -1,0 +1,64 @@
+package io.nonet.topology.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes settings as HCL. In JSON, Nomad takes several of its nested blocks for unknown keys. */
+final class ConfigurationWriter {
+    private ConfigurationWriter() {}
+
+    /** Of two settings with the same key, the later one counts. */
+    static String write(List<AgentSetting> settings) {
+        return block(settings, 0);
+    }
+
+    private static String block(List<AgentSetting> settings, int depth) {
+        Map<String, List<AgentSetting>> byName = settings.stream()
+                .filter(setting -> setting.form() != AgentSetting.Form.BLOCK
+                        && setting.path().size() > depth)
+                .collect(Collectors.groupingBy(setting -> name(setting, depth), TreeMap::new, Collectors.toList()));
+        String indent = "  ".repeat(depth);
+        StringBuilder hcl = new StringBuilder();
+        byName.forEach((name, within) -> {
+            AgentSetting last = within.get(within.size() - 1);
+            int next = depth + (hasLabel(last, depth) ? 2 : 1);
+            hcl.append(indent)
+                    .append(name)
+                    .append(
+                            last.path().size() == next
+                                    ? " = " + value(last)
+                                    : " {\n" + block(within, next) + indent + "}")
+                    .append('\n');
+        });
+        return hcl.toString();
+    }
+
+    private static boolean hasLabel(AgentSetting setting, int depth) {
+        return depth == 0 && setting.isWithin("plugin");
+    }
+
+    private static String name(AgentSetting setting, int depth) {
+        String name = setting.path().get(depth);
+        if (hasLabel(setting, depth)) {
+            return name + " " + quoted(setting.path().get(1));
+        }
+        return name.matches("(?!true$|false$)[a-z]\\w*") ? name : quoted(name);
+    }
+
+    static String value(AgentSetting setting) {
+        return switch (setting.form()) {
+            case LIST ->
+                setting.values().stream().map(ConfigurationWriter::quoted).collect(Collectors.joining(", ", "[", "]"));
+            case TEXT -> quoted(setting.text());
+            case LITERAL, BLOCK -> setting.text();
+        };
+    }
+
+    /** After <code>${</code>, a quotation mark would not end the string. */
+    private static String quoted(String text) {
+        return JsonNodeFactory.instance.textNode(text).toString().replace("${", "\\u0024{");
+    }
+}

@@ -1,0 +1,186 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.internal.Remarks.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One agent of the user's, with all files that it reads.
+ *
+ * @param origin the file that gives it its role, or its folder; empty for a stock agent that is assumed
+ */
+record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isClient, List<AgentFile> files) {
+    private static final Set<String> FILLERS =
+            Set.of("", "d", "etc", "opt", "conf", "config", "configs", "files", "hcl", "json", "consul", "nomad");
+
+    /**
+     * Finds the agents of one system. All files of a folder such as {@code nomad.d} make one agent. Elsewhere each file with a role makes
+     * one, and the others add to the nearest.
+     */
+    static List<ConfiguredAgent> among(Agent agent, String root, List<AgentFile> all, Remarks remarks) {
+        List<ConfiguredAgent> found = new ArrayList<>();
+        List<AgentFile> fragments = new ArrayList<>();
+        all.stream()
+                .filter(file -> file.agent() == agent)
+                .collect(Collectors.groupingBy(AgentFile::folder, TreeMap::new, Collectors.toList()))
+                .forEach((folder, files) -> {
+                    List<AgentFile> withRole =
+                            files.stream().filter(file -> hasRole(file, files)).toList();
+                    boolean isCommon = folder.matches("(?is)(.*/)?(common|shared|base|all)/.*");
+                    boolean isOwn = AgentFile.ownerOf(root + "/" + folder).isPresent();
+                    if (isOwn && !withRole.isEmpty() && !hasAlternatives(withRole, remarks)) {
+                        found.add(of(folder.isEmpty() ? "./" : folder, files));
+                    } else if (agent == Agent.CONSUL
+                            && withRole.isEmpty()
+                            && !isCommon
+                            && !folder.isEmpty()
+                            && files.stream().anyMatch(ConfiguredAgent::isWhole)) {
+                        found.add(of(folder, files));
+                    } else {
+                        withRole.forEach(file -> found.add(of(file.path(), List.of(file))));
+                        files.stream().filter(file -> !withRole.contains(file)).forEach(fragments::add);
+                        if (isOwn && withRole.isEmpty() && !isCommon && agent == Agent.NOMAD) {
+                            files.stream()
+                                    .filter(ConfiguredAgent::isWhole)
+                                    .forEach(file -> refuseWithoutRole(file, remarks));
+                        }
+                    }
+                });
+        if (agent == Agent.CONSUL && found.stream().noneMatch(ConfiguredAgent::isClient)) {
+            // As in the vendor's guide, where servers have one file more than clients.
+            fragments.stream()
+                    .filter(file -> isWhole(file) && !file.isNamedServer())
+                    .findFirst()
+                    .ifPresent(file -> found.add(new ConfiguredAgent(agent, file.path(), false, true, List.of())));
+        }
+        fragments.stream().filter(file -> readers(file, found).isEmpty()).forEach(file -> {
+            if (agent == Agent.CONSUL && found.isEmpty()) {
+                remarks.skip(file.path(), "no agent reads it");
+            } else {
+                refuseWithoutRole(file, remarks);
+            }
+        });
+        return found.stream()
+                .map(one -> one.with(fragments.stream()
+                        .filter(file -> readers(file, found).contains(one))
+                        .toList()))
+                .toList();
+    }
+
+    /** One with the vendor's defaults. */
+    static ConfiguredAgent stock(Agent agent, boolean isServer) {
+        return new ConfiguredAgent(agent, "", isServer, !isServer, List.of());
+    }
+
+    private static ConfiguredAgent of(String origin, List<AgentFile> files) {
+        Agent agent = files.get(0).agent();
+        boolean isServer = files.stream().anyMatch(AgentFile::makesServer);
+        return new ConfiguredAgent(
+                agent,
+                origin,
+                isServer,
+                agent == Agent.CONSUL ? !isServer : files.stream().anyMatch(AgentFile::makesClient),
+                files);
+    }
+
+    private static void refuseWithoutRole(AgentFile file, Remarks remarks) {
+        remarks.refuse(Obstacle.ROLES, file.path() + ": no file says whether its agent is a server or a client");
+    }
+
+    private static boolean isWhole(AgentFile file) {
+        return file.settings().has("data_dir", "retry_join");
+    }
+
+    /** A file of Consul's is a client's if the server's file beside it does not need it. */
+    private static boolean hasRole(AgentFile file, List<AgentFile> beside) {
+        return file.makesServer()
+                || file.makesClient()
+                || (file.agent() == Agent.CONSUL
+                        && file.settings().has("data_dir")
+                        && beside.stream()
+                                .anyMatch(other ->
+                                        other.makesServer() && other.settings().has("data_dir")));
+    }
+
+    /** Whether the files of an agent's folder contradict each other, so that no machine has all of them. */
+    private static boolean hasAlternatives(List<AgentFile> withRole, Remarks remarks) {
+        boolean areNamed =
+                withRole.stream().allMatch(file -> file.makesServer() ? file.isNamedServer() : file.isNamedClient());
+        boolean contradict = false;
+        for (String key : List.of("server", "server.enabled", "client.enabled")) {
+            List<AgentSetting> stated = withRole.stream()
+                    .flatMap(file -> file.settings().last(key).stream())
+                    .toList();
+            if (stated.stream().map(AgentSetting::isOn).distinct().count() > 1) {
+                contradict = true;
+                if (!areNamed) {
+                    stated.forEach(setting -> remarks.refuse(
+                            Obstacle.ROLES,
+                            setting.place() + ": " + key + " is " + setting.isOn()
+                                    + ", unlike in another file of its folder"));
+                }
+            }
+        }
+        return contradict
+                || (areNamed
+                        && withRole.stream()
+                                        .filter(file -> file.settings().has("data_dir"))
+                                        .count()
+                                > 1);
+    }
+
+    /** The agents with the role in its name that are in its folder or below, or else in the nearest folder above that has any. */
+    private static List<ConfiguredAgent> readers(AgentFile fragment, List<ConfiguredAgent> agents) {
+        for (String folder = fragment.folder(); ; folder = folder.replaceFirst("[^/]*/$", "")) {
+            String within = folder;
+            List<ConfiguredAgent> near = agents.stream()
+                    .filter(one -> one.origin.startsWith(within))
+                    .filter(one ->
+                            (one.isServer || !fragment.isNamedServer()) && (one.isClient || !fragment.isNamedClient()))
+                    .toList();
+            if (!near.isEmpty() || folder.isEmpty()) {
+                return near;
+            }
+        }
+    }
+
+    /** Common files come before the role's own, and additions after it. */
+    private ConfiguredAgent with(List<AgentFile> fragments) {
+        Map<Boolean, List<AgentFile>> common = fragments.stream()
+                .collect(Collectors.partitioningBy(file -> !file.isNamedClient() && !file.isNamedServer()));
+        return new ConfiguredAgent(
+                agent,
+                origin,
+                isServer,
+                isClient,
+                Stream.of(common.get(true), files, common.get(false))
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    AgentSettings settings() {
+        return AgentSettings.merged(
+                agent, files.stream().map(file -> file.settings().all()).toList());
+    }
+
+    /** The words of its path that tell its kind of machine, such as {@code edge} of {@code edge/etc/nomad.d/}. */
+    List<String> kind() {
+        return Stream.of(origin.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]+", -1))
+                .filter(word -> !FILLERS.contains(word))
+                .toList();
+    }
+
+    /** Its folder without the parts that are only one agent's. Two agents with the same one may share a machine. */
+    String machine() {
+        return Stream.of(origin.replaceFirst("[^/]*$", "").split("/", -1))
+                .filter(name -> !FILLERS.containsAll(AgentSetting.parts(name)))
+                .collect(Collectors.joining("/"));
+    }
+}

@@ -1,0 +1,206 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.ClientSettings;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentProfiles.Profile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The cluster that a folder of agent files describes. */
+public record DerivedCluster(
+        List<NodeSpec> nodes,
+        String datacenter,
+        String region,
+        Set<Driver> drivers,
+        boolean acl,
+        boolean connect,
+        boolean vault,
+        AgentProfiles profiles) {
+    /**
+     * Reads the files, and calls nobody.
+     *
+     * @param texts by their paths below the folder
+     * @throws TopologyException if they are not those of one cluster; has all places to look at
+     */
+    public static DerivedCluster of(String folder, Map<String, String> texts) {
+        Remarks remarks = new Remarks();
+        // Only its own name tells what it is.
+        String root = folder.replaceFirst("/+$", "").replaceFirst("(?s).*/", "");
+        List<AgentFile> files = AgentFile.among(root, texts, remarks);
+        remarks.requireNoProblem(folder);
+        if (files.isEmpty()) {
+            throw new TopologyException(
+                    folder,
+                    "a folder with the configuration of Consul or Nomad agents, in .hcl or .json files",
+                    "no such file");
+        }
+        List<ConfiguredAgent> nomads = new ArrayList<>(ConfiguredAgent.among(Agent.NOMAD, root, files, remarks));
+        List<ConfiguredAgent> consuls = new ArrayList<>(ConfiguredAgent.among(Agent.CONSUL, root, files, remarks));
+        String datacenter = label(
+                "datacenter",
+                DerivedMachine.agreed(consuls, "datacenter", remarks).or(() -> nomads.stream()
+                        .filter(any -> consuls.isEmpty())
+                        .flatMap(nomad -> nomad.settings().text("datacenter").stream())
+                        .findFirst()),
+                "dc1",
+                remarks);
+        String region = label("region", DerivedMachine.agreed(nomads, "region", remarks), "global", remarks);
+        addMissingRoles(consuls, nomads, remarks);
+
+        HonouredSettings filter = new HonouredSettings(files, remarks);
+        Map<ConfiguredAgent, ClientSettings> clients = new LinkedHashMap<>();
+        nomads.stream()
+                .filter(nomad -> nomad.isClient() && !nomad.files().isEmpty())
+                .forEach(nomad -> clients.put(nomad, DerivedClient.of(nomad, filter, remarks)));
+        Set<Driver> drivers = clients.values().stream()
+                .findFirst()
+                .map(ClientSettings::drivers)
+                .orElse(Set.of(Driver.DOCKER, Driver.EXEC));
+        clients.replaceAll((nomad, client) -> DerivedClient.without(client, datacenter, drivers));
+        Map<NodeSpec, DerivedMachine> nodes = named(DerivedMachine.of(consuls, nomads, remarks), clients);
+
+        boolean consulAcl = isOn(consuls, "acl.enabled")
+                || consuls.stream().anyMatch(consul -> consul.settings().has("acl_datacenter"));
+        boolean acl = consulAcl || isOn(nomads, "acl.enabled");
+        if (acl && !consuls.isEmpty() && consulAcl != isOn(nomads, "acl.enabled")) {
+            remarks.assume(consulAcl ? "ACLs in Nomad, too" : "ACLs in Consul, too, which allow everything");
+        }
+        String policy = consuls.stream()
+                .filter(any -> consulAcl)
+                .flatMap(consul -> filter.of(consul).text("acl.default_policy").stream())
+                .findFirst()
+                .orElse("allow");
+        List<Profile> profiles = profiles(nodes, filter, acl ? Optional.of(policy) : Optional.empty());
+        remarks.requireNoProblem(folder);
+        return new DerivedCluster(
+                List.copyOf(nodes.keySet()),
+                datacenter,
+                region,
+                drivers,
+                acl,
+                hasConnect(consuls),
+                isOn(nomads, "vault.enabled"),
+                new AgentProfiles(folder, profiles, List.copyOf(remarks.notes)));
+    }
+
+    /** The larger one of both systems. */
+    public int raftMultiplier() {
+        return Stream.of(Agent.values())
+                .flatMapToInt(agent -> nodes.stream()
+                        .filter(node -> node.is(agent.servers()))
+                        .mapToInt(node -> profiles.raftMultiplier(agent, node)))
+                .max()
+                .orElseThrow();
+    }
+
+    private static void addMissingRoles(List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, Remarks remarks) {
+        if (consuls.isEmpty() && nomads.stream().noneMatch(DerivedCluster::usesConsul)) {
+            remarks.assume("no Consul, since no file is for it or names it");
+        } else if (consuls.stream().noneMatch(ConfiguredAgent::isServer)) {
+            remarks.assume("stock Consul servers, since no file is for one");
+            consuls.add(ConfiguredAgent.stock(Agent.CONSUL, true));
+        }
+        if (nomads.stream().noneMatch(ConfiguredAgent::isServer)) {
+            remarks.assume("stock Nomad servers, since no file is for one");
+            nomads.add(ConfiguredAgent.stock(Agent.NOMAD, true));
+        }
+        if (nomads.stream().noneMatch(ConfiguredAgent::isClient)) {
+            remarks.assume("stock Nomad clients, since no file is for one");
+            nomads.add(ConfiguredAgent.stock(Agent.NOMAD, false));
+        }
+    }
+
+    private static boolean usesConsul(ConfiguredAgent nomad) {
+        AgentSettings settings = nomad.settings();
+        return (settings.has("consul") && settings.isOn("consul.auto_advertise", true))
+                || (!nomad.isServer() && !settings.has("client.servers", "client.server_join"))
+                || settings.values().anyMatch(setting -> setting.text().contains(".service.consul"));
+    }
+
+    private static boolean isOn(List<ConfiguredAgent> agents, String key) {
+        return agents.stream().anyMatch(agent -> agent.settings().isOn(key, false));
+    }
+
+    /** From Consul 1.14 on the mesh is on by default, and a port for Envoy is all that it needs. */
+    private static boolean hasConnect(List<ConfiguredAgent> consuls) {
+        return consuls.stream()
+                .map(ConfiguredAgent::settings)
+                .anyMatch(settings -> settings.isOn(
+                        "connect.enabled",
+                        settings.positive("ports.grpc")
+                                .or(() -> settings.positive("ports.grpc_tls"))
+                                .isPresent()));
+    }
+
+    /** The name as a DNS label, which the certificates need. Clients keep their own datacenter. */
+    private static String label(String key, Optional<String> stated, String usual, Remarks remarks) {
+        String name = stated.orElse(usual);
+        String label =
+                name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
+        if (label.isEmpty()) {
+            return usual;
+        }
+        if (!label.equals(name)) {
+            remarks.assume(
+                    "the servers' " + key + " " + label + " for " + name + ", since certificates need a DNS label");
+        }
+        return label;
+    }
+
+    private static Map<NodeSpec, DerivedMachine> named(
+            List<DerivedMachine> machines, Map<ConfiguredAgent, ClientSettings> clients) {
+        List<String> stated =
+                machines.stream().flatMap(machine -> machine.ownName().stream()).toList();
+        List<String> unique = stated.stream()
+                .filter(name -> Collections.frequency(stated, name) == 1)
+                .toList();
+        Set<String> taken = new HashSet<>(unique);
+        Map<NodeSpec, DerivedMachine> nodes = new LinkedHashMap<>();
+        for (DerivedMachine machine : machines) {
+            String name = machine.ownName().filter(unique::contains).orElseGet(() -> IntStream.iterate(0, i -> i + 1)
+                    .mapToObj(i -> machine.prefix() + "-" + i)
+                    .filter(free -> !taken.contains(free))
+                    .findFirst()
+                    .orElseThrow());
+            taken.add(name);
+            nodes.put(
+                    new NodeSpec(
+                            name,
+                            machine.runs(),
+                            machine.nomad().map(clients::get).orElse(ClientSettings.DEFAULT)),
+                    machine);
+        }
+        return nodes;
+    }
+
+    /** @param policy Consul's default one if the files have ACLs. Else {@code --acl} brings its own */
+    private static List<Profile> profiles(
+            Map<NodeSpec, DerivedMachine> nodes, HonouredSettings filter, Optional<String> policy) {
+        Map<ConfiguredAgent, List<NodeSpec>> byAgent = new LinkedHashMap<>();
+        nodes.forEach((node, machine) -> machine.agents()
+                .forEach(agent ->
+                        byAgent.computeIfAbsent(agent, any -> new ArrayList<>()).add(node)));
+        List<Profile> profiles = new ArrayList<>();
+        byAgent.forEach((user, its) -> {
+            List<AgentSetting> settings = new ArrayList<>(filter.of(user).all());
+            settings.removeIf(setting -> setting.isWithin("acl.default_policy"));
+            if (user.agent() == Agent.CONSUL && policy.isPresent()) {
+                settings.add(AgentSetting.of("acl.default_policy", AgentSetting.Form.TEXT, policy.get()));
+            }
+            profiles.add(new Profile(user.agent(), its, ConfigurationWriter.write(settings)));
+        });
+        return profiles;
+    }
+}

@@ -1,0 +1,162 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Driver;
+import io.nonet.topology.HostVolume;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentProfiles.Note;
+import io.nonet.topology.internal.AgentProfiles.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells what a cluster has taken from the user's agent files. It has the values of honoured settings, and no others. */
+public final class LikeSummary {
+    private static final int MOST_NAMED = 6;
+
+    private LikeSummary() {}
+
+    /** A few lines; none for a cluster without such files. */
+    public static List<String> brief(Topology topology) {
+        if (topology.like().isEmpty()) {
+            return List.of();
+        }
+        AgentProfiles profiles = topology.like().get();
+        List<Note> notes = notes(topology);
+        List<String> lines =
+                new ArrayList<>(List.of("like " + profiles.folder() + ": " + String.join("; ", shape(topology))));
+        List<String> honoured = texts(notes, Outcome.HONOURED, Note::key);
+        lines.add("honoured: " + (honoured.isEmpty() ? "" : some(honoured) + ", and otherwise ")
+                + "the vendors' defaults; Raft multiplier "
+                + topology.agents().stream()
+                        .map(agent -> profiles.raftMultiplier(
+                                        agent, topology.nodes(agent.servers()).get(0)) + " in " + agent.title())
+                        .collect(Collectors.joining(" and ")));
+        add(
+                lines,
+                "replaced: ",
+                String.join(
+                        ", ",
+                        texts(
+                                notes,
+                                Outcome.REPLACED,
+                                note -> note.detail().matches("nonet|plugins|enterprise|obsolete")
+                                        ? note.key()
+                                        : note.detail())));
+        add(
+                lines,
+                "left out: ",
+                String.join(
+                        ", ",
+                        texts(
+                                notes,
+                                Outcome.LEFT_OUT,
+                                note -> note.key() + " (" + note.place() + ", " + note.detail() + ")")));
+        add(lines, "skipped: ", some(texts(notes, Outcome.SKIPPED, Note::place)));
+        add(lines, "assumed: ", String.join("; ", texts(notes, Outcome.ASSUMED, Note::detail)));
+        if (topology.nomadClients().stream()
+                .map(NodeSpec::client)
+                .anyMatch(
+                        client -> client.privileged() || !client.capabilities().isEmpty())) {
+            lines.add(
+                    "warning: these clients allow privileged tasks or more capabilities. In containers, such tasks reach this computer's kernel");
+        }
+        return lines.stream().map(LikeSummary::printable).toList();
+    }
+
+    /** Each file, and below it each setting with its line, what became of it, and the value or the reason. */
+    public static List<String> listing(Topology topology) {
+        List<String> lines = new ArrayList<>();
+        notes(topology).stream()
+                .filter(note -> note.outcome() != Outcome.ASSUMED)
+                .collect(Collectors.groupingBy(
+                        note -> note.place().replaceFirst(":\\d+$", ""), TreeMap::new, Collectors.toList()))
+                .forEach((file, notes) -> {
+                    lines.add(file);
+                    notes.forEach(note -> lines.add("%5s  %-8s  %s"
+                            .formatted(
+                                    note.place().substring(file.length()).replace(":", ""),
+                                    note.outcome()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', ' '),
+                                    (note.key()
+                                                    + (note.outcome() == Outcome.HONOURED
+                                                            ? " = " + note.detail()
+                                                            : " (" + note.detail() + ")"))
+                                            .strip())));
+                });
+        return lines.stream().map(LikeSummary::printable).toList();
+    }
+
+    private static List<Note> notes(Topology topology) {
+        return topology.like().stream()
+                .flatMap(profiles -> profiles.notes().stream())
+                .map(note -> topology.nodes(note.agent()).stream().allMatch(node -> note.versions()
+                                .contains(topology.versions(node).of(note.agent())))
+                        ? note
+                        : new Note(
+                                Outcome.LEFT_OUT,
+                                note.place(),
+                                note.key(),
+                                "needs " + note.agent().title() + " "
+                                        + note.versions().text()))
+                .toList();
+    }
+
+    private static List<String> shape(Topology topology) {
+        List<String> parts = new ArrayList<>();
+        parts.add(topology.nodes().stream()
+                .collect(Collectors.groupingBy(NodeSpec::rolesLabel, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(roles -> roles.getValue() + " " + roles.getKey())
+                .collect(Collectors.joining(", ")));
+        add(parts, "datacenter ", some(topology.datacenters()));
+        add(parts, "region ", topology.region().equals("global") ? "" : topology.region());
+        add(parts, "class ", ofClients(topology, node -> node.client().nodeClass().stream()));
+        add(parts, "pool ", ofClients(topology, node -> node.client().pool().stream()));
+        add(parts, "volume ", ofClients(topology, node -> node.client().hostVolumes().stream()
+                .map(HostVolume::name)));
+        add(parts, "drivers ", ofClients(topology, node -> topology.drivers(node).stream()
+                .map(Driver::label)));
+        add(parts, "", topology.acl() ? "ACLs" : "");
+        add(parts, "", topology.connect() ? "Connect" : "");
+        add(parts, "", topology.vault() ? "Nonet's own Vault" : "");
+        return parts;
+    }
+
+    private static String ofClients(Topology topology, Function<NodeSpec, Stream<String>> names) {
+        return some(topology.nomadClients().stream().flatMap(names).distinct().toList());
+    }
+
+    private static List<String> texts(List<Note> notes, Outcome outcome, Function<Note, String> text) {
+        return notes.stream()
+                .filter(note -> note.outcome() == outcome)
+                .map(text)
+                .distinct()
+                .toList();
+    }
+
+    private static String some(List<String> names) {
+        return names.size() <= MOST_NAMED
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MOST_NAMED - 1)) + " and " + (names.size() - MOST_NAMED + 1)
+                        + " more";
+    }
+
+    private static void add(List<String> lines, String label, String text) {
+        if (!text.isEmpty()) {
+            lines.add(label + text);
+        }
+    }
+
+    private static String printable(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+    }
+}

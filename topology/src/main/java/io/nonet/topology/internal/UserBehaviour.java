@@ -1,0 +1,98 @@
+package io.nonet.topology.internal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.topology.Agent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Gives the agents of a node the behaviour of the user's, and the vendor's defaults in place of Nonet's. */
+final class UserBehaviour {
+    private static final String RESERVED_PORTS = "client.reserved.reserved_ports";
+
+    /** Honoured keys that follow from the topology. */
+    private static final List<String> NEEDED = List.of("acl.default_policy", RESERVED_PORTS);
+
+    private UserBehaviour() {}
+
+    /** Changes the files that the components have written. */
+    static void apply(AgentProfiles profiles, NodeFiles files, Agent agent) {
+        String path = agent == Agent.CONSUL ? NodeFiles.CONSUL : NodeFiles.NOMAD;
+        ObjectNode config = files.configuration(path);
+        AgentSettings ours = new AgentSettings(ConfigurationReader.read(path, config.toString()));
+        AgentSettings own = profiles.settings(agent, files.node);
+        for (AgentSetting setting : ours.values().toList()) {
+            boolean isNeeded =
+                    NEEDED.contains(setting.key()) || (setting.isWithin("consul") && !files.topology.hasConsul());
+            if (!isNeeded
+                    && SettingTable.find(agent, setting)
+                            .filter(row -> row.treatment() == SettingTable.Treatment.HONOURED)
+                            .isPresent()) {
+                remove(config, setting.path());
+            }
+        }
+        String version = files.topology.versions(files.node).of(agent);
+        List<AgentSetting> settings = own.values()
+                .filter(setting -> SettingTable.find(agent, setting)
+                        .filter(row -> row.versions().contains(version))
+                        .isPresent())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (agent == Agent.NOMAD) {
+            joinAsTheUser(files, config, own);
+            // A later file replaces these as a whole, so the user's must have ours, too.
+            config.remove("plugin");
+            ours.values().filter(setting -> isNeededByPlugin(setting, own)).forEach(settings::add);
+            own.text(RESERVED_PORTS)
+                    .filter(ports -> !ports.isBlank())
+                    .ifPresent(ports -> settings.add(AgentSetting.of(
+                            RESERVED_PORTS,
+                            AgentSetting.Form.TEXT,
+                            ports + "," + ours.text(RESERVED_PORTS).orElseThrow())));
+        } else if (files.topology.connect()) {
+            settings.removeIf(setting -> setting.isWithin("connect.enabled"));
+        } else {
+            config.remove("connect");
+        }
+        if (!settings.isEmpty()) {
+            // The agent reads it right after Nonet's.
+            files.file(path.replace(".json", ".production.hcl"), ConfigurationWriter.write(settings), NodeFiles.SECRET);
+        }
+    }
+
+    private static boolean isNeededByPlugin(AgentSetting ours, AgentSettings own) {
+        return switch (ours.key()) {
+            case "plugin.docker.config.gc.image", "plugin.raw_exec.config.enabled" -> true;
+            case "plugin.docker.config.allow_privileged" -> ours.isOn();
+            case "plugin.docker.config.allow_caps", "plugin.exec.config.allow_caps" ->
+                !own.has("plugin.docker.config.allow_caps", "plugin.exec.config.allow_caps");
+            default -> false;
+        };
+    }
+
+    /** Nomad keeps the addresses of the servers only if the user's has some, or if it could not find them otherwise. */
+    private static void joinAsTheUser(NodeFiles files, ObjectNode config, AgentSettings own) {
+        boolean hasConsul = files.topology.hasConsul();
+        if (hasConsul && own.isOn("consul.server_auto_join", true) && !own.has("server.server_join.retry_join")) {
+            remove(config, List.of("server", "server_join"));
+        }
+        boolean retries = own.has("client.server_join.retry_join");
+        if (retries) {
+            config.withObject("/client/server_join").set("retry_join", config.at("/client/servers"));
+        }
+        if (!own.has("client.servers") && (retries || (hasConsul && own.isOn("consul.client_auto_join", true)))) {
+            remove(config, List.of("client", "servers"));
+        }
+    }
+
+    /** Also removes the blocks that are empty then. */
+    private static void remove(ObjectNode block, List<String> path) {
+        if (path.size() == 1) {
+            block.remove(path.get(0));
+        } else if (block.get(path.get(0)) instanceof ObjectNode inner) {
+            remove(inner, path.subList(1, path.size()));
+            if (inner.isEmpty()) {
+                block.remove(path.get(0));
+            }
+        }
+    }
+}
