@@ -86,6 +86,10 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
             List<NodeSpec> clients = found.nomadClients();
             if (clients.size() < need.clients()) {
                 lacks.add(need.clients() == 1 ? "a Nomad client" : need.clients() + " Nomad clients");
+            } else if (need.shippedJobs()
+                    && found.nomadClients(Driver.RAW_EXEC).size() < need.clients()
+                    && found.nomadClients(Driver.DOCKER).size() < need.clients()) {
+                lacks.add("the driver docker or raw_exec on " + need.clients() + " of the Nomad clients");
             }
             if (need.usualClients()
                     && (clients.size() != 3 || !clients.stream().allMatch(client -> isUsual(found, client)))) {

@@ -22,6 +22,9 @@ public @interface Needs {
     /** The least number of Nomad clients. */
     int clients() default 0;
 
+    /** Whether those clients must be able to run the jobs that come with Nonet: all have the driver {@code raw_exec}, or all {@code docker}. */
+    boolean shippedJobs() default false;
+
     boolean consul() default false;
 
     /** Exactly three clients, in the datacenter {@code dc1} and the default pool, with the driver {@code raw_exec}. */

@@ -2,13 +2,13 @@ package io.nonet.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.ExecResult;
 import io.nonet.cluster.Machine;
 import io.nonet.docker.SideContainer;
-import io.nonet.jobs.internal.standin.ProgramImage;
 import io.nonet.junit.NonetExtension;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.Polling;

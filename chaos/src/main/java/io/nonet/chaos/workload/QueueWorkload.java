@@ -3,6 +3,7 @@ package io.nonet.chaos.workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.workload.Recorder.CallResult;
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.Consistency;
@@ -46,14 +47,12 @@ record QueueWorkload(WorkloadContext context, String job, String key, String mar
         JobSpec spec = context.cluster().nomad().jobs().parse(hcl(), false).with(json -> json.put("ID", queue.job)
                 .put("Name", queue.job));
 
-        JobSpec placeable = spec.with(
-                json -> context.cluster().topology().datacenters().forEach(json.putArray("Datacenters")::add));
         context.cluster()
                 .nomad()
                 .jobs()
                 .run(TaskTokens.writing(
                         prefix,
-                        placeable,
+                        ShippedJobs.fit(spec, context.cluster()),
                         context.cluster().topology(),
                         context.cluster().consul(),
                         context.cluster().timeline()));

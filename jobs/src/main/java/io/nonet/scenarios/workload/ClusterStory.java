@@ -3,6 +3,7 @@ package io.nonet.scenarios.workload;
 import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.link.Partition;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.NodeStub;
@@ -85,9 +86,9 @@ public interface ClusterStory {
         return Partition.isolate(cluster().topology(), node.name());
     }
 
-    /** One of the jobs in this artifact, such as {@code web}. */
+    /** One of the jobs in this artifact, such as {@code web}, for the datacenters, pools and drivers of the cluster's clients. */
     default JobSpec shipped(String job) {
-        return JobFile.shipped(job).parse(cluster().nomad());
+        return ShippedJobs.fit(JobFile.shipped(job).parse(cluster().nomad()), cluster());
     }
 
     /** Runs a job as a step; see {@link RunningJob#run(Cluster, JobSpec)}. */

@@ -54,10 +54,9 @@ public record WorkloadStory(Cluster cluster, Story story, NomadConsulComparison 
 
     /** Runs one of the jobs in this artifact with a change, and waits until this number of allocations is healthy. */
     public RunningJob run(String job, UnaryOperator<JobSpec> change, int healthy) {
-        JobFile file = JobFile.shipped(job);
+        JobSpec spec = change.apply(shipped(job));
         long start = now();
-        RunningJob running =
-                step("run " + file.name(), () -> RunningJob.run(cluster, change.apply(file.parse(cluster.nomad()))));
+        RunningJob running = step("run " + JobFile.shipped(job).name(), () -> RunningJob.run(cluster, spec));
         step("wait until " + healthy + " allocations of " + running.id() + " are healthy", () -> await(
                         healthy + " healthy allocations of " + running.id(), GET_HEALTHY)
                 .untilAsserted(() -> requireHealthy(running.health(), healthy)));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * marks that they write to Consul, not by Nomad's reports.
  */
 @NonetTest
-@Needs(usualClients = true, consul = true)
+@Needs(clients = 3, shippedJobs = true, consul = true)
 @Scenario(name = "batch", summary = "Every kind of batch job runs as often as its job file says.", typicalSeconds = 50)
 public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
     /** Long enough to see a run too many: twice the interval of the periodic job. */

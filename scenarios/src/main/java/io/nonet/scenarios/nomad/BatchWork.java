@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.client.consul.KeyValue;
 import io.nonet.client.nomad.Job;
 import io.nonet.client.nomad.JobSpec;
@@ -13,6 +14,8 @@ import io.nonet.client.nomad.Jobs;
 import io.nonet.cluster.internal.TaskTokens;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.RunningJob;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,6 +36,13 @@ interface BatchWork extends ClusterStory {
 
     /** The units of work of the job {@code batch}. */
     List<String> UNITS = List.of("0", "1", "2", "3", "4", "5");
+
+    /** The clients that can run the jobs in this artifact. */
+    @Override
+    default List<NodeSpec> clients() {
+        Topology topology = cluster().topology();
+        return topology.nomadClients(ShippedJobs.driver(topology));
+    }
 
     /** One of the jobs in this artifact, which may write its marks. */
     @Override

@@ -69,7 +69,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
 
     /** Checks after the drain that no task process and no service of the client is left. */
     void checkNothingLeft(WorkloadStory workload) {
-        check("no drained task still runs on the client", () -> assertThat(executors())
+        check("no drained task still runs on the client", () -> assertThat(taskProcesses())
                 .as("task processes on %s", node.name())
                 .hasSize(spec.ignoreSystemJobs() ? systemJobs().size() : 0));
         check("Consul lists no service on the drained client", () -> assertThat(workload.servicesOn(node))
@@ -116,9 +116,9 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
                 .collect(Collectors.toSet());
     }
 
-    /** The processes of Nomad's executors on the client, also of tasks that Nomad no longer knows. */
-    List<MachineProcess> executors() {
-        return MachineProcess.matching(cluster.machine(node), MachineProcess.EXECUTOR);
+    /** One process for each task on the client, even if Nomad no longer knows it: its executor, or the shim of its container. */
+    List<MachineProcess> taskProcesses() {
+        return MachineProcess.matching(cluster.machine(node), MachineProcess.EXECUTOR + "|containerd-shim");
     }
 
     private String id() {

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Node;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.JobModel;
-import io.nonet.jobs.internal.standin.ProgramImage;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;

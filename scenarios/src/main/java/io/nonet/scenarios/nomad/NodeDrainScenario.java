@@ -3,6 +3,7 @@ package io.nonet.scenarios.nomad;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
@@ -23,7 +24,7 @@ import io.nonet.scenarios.workload.LongRequests.Ended;
 import io.nonet.scenarios.workload.RunningJob;
 import io.nonet.scenarios.workload.ServiceTraffic;
 import io.nonet.scenarios.workload.WorkloadStory;
-import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
 import io.nonet.trial.internal.observe.Task;
 import io.nonet.trial.internal.run.SoundJob;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
  * or is stopped and, on versions that do that, repeated. System jobs stay, or stop last, as requested.
  */
 @NonetTest
-@Needs(usualClients = true)
+@Needs(clients = 3, shippedJobs = true)
 @Scenario(
         name = "node-drain",
         summary = "A drain moves tasks to other clients, and no request fails.",
@@ -77,7 +78,8 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     public void aServiceMovesOneByOneAndNoRequestFails() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
             RunningJob web = workload.run("web", healthyAfter(SLOW_START), COUNT);
-            RunningJob everywhere = workload.run("everywhere", clients().size());
+            RunningJob everywhere =
+                    workload.run("everywhere", this::onClients, clients().size());
             Drain drain = drain(0, DrainSpec.within(LATE_DEADLINE));
             List<Allocation> leaving = drain.running();
             drainUnderTraffic(workload, web, List.of(drain));
@@ -96,8 +98,9 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Needs(consul = true)
     void twoClientsAreLeftOneAllocationAtATime() {
         try (var workload = WorkloadStory.begin(cluster, story)) {
-            RunningJob web = workload.runWithCount("web", COUNT);
-            RunningJob everywhere = workload.run("everywhere", clients().size());
+            RunningJob web = workload.run("web", job -> onClients(job).withCount(COUNT), COUNT);
+            RunningJob everywhere =
+                    workload.run("everywhere", this::onClients, clients().size());
             Drain first = drain(0, DrainSpec.within(LATE_DEADLINE).keepingSystemJobs());
             Drain second = drain(1, DrainSpec.within(LATE_DEADLINE).keepingSystemJobs());
             drainUnderTraffic(workload, web, List.of(first, second));
@@ -137,7 +140,7 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
         premise("work is running on the client", () -> assertThat(begun).isNotEmpty());
         drain.begin();
         drain.awaitComplete();
-        check("no drained task still runs on the client", () -> assertThat(drain.executors())
+        check("no drained task still runs on the client", () -> assertThat(drain.taskProcesses())
                 .isEmpty());
         check("work on the drained client did not finish", () -> assertThat(marks().finishedAllocations())
                 .doesNotContainAnyElementsOf(begun));
@@ -213,12 +216,31 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     @Test
     @DisplayName("a drain moves a service that Nomad itself lists, and no request fails")
     void aServiceWithoutConsulMoves() {
-        JobFile job = new SoundJob(Driver.RAW_EXEC, false, false, true).prepare(cluster);
+        JobFile job = new SoundJob(ShippedJobs.driver(cluster.topology()), false, false, true).prepare(cluster);
         Trial.of(job)
                 .against(Disturbance.DRAINED_CLIENT)
                 .withoutControl()
                 .run(cluster)
                 .requireSurvived();
+    }
+
+    /** Three clients, however many the cluster has, since the tests count the allocations on each. */
+    @Override
+    public List<NodeSpec> clients() {
+        return BatchWork.super.clients().subList(0, 3);
+    }
+
+    @Override
+    public JobSpec shipped(String job) {
+        return onClients(BatchWork.super.shipped(job));
+    }
+
+    private JobSpec onClients(JobSpec job) {
+        return job.with(json -> json.withArray("/Constraints")
+                .addObject()
+                .put("LTarget", "${node.unique.name}")
+                .put("Operand", "set_contains_any")
+                .put("RTarget", String.join(",", names(clients()))));
     }
 
     /** Waits for the end of a drain that stops a service without care. Checks that nothing of it is left, and that the job recovers. */
@@ -234,8 +256,8 @@ public record NodeDrainScenario(Cluster cluster, Story story) implements BatchWo
     }
 
     /** Sets the job's count, and delays the start of its web server, so that each instance passes its check late. */
-    private static UnaryOperator<JobSpec> healthyAfter(Duration delay) {
-        return web -> web.withCount(COUNT).with(job -> job.withObject("/TaskGroups/0/Tasks/0/Config")
+    private UnaryOperator<JobSpec> healthyAfter(Duration delay) {
+        return web -> onClients(web).withCount(COUNT).with(job -> job.withObject("/TaskGroups/0/Tasks/0/Config")
                 .put("command", "sh")
                 .putArray("args")
                 .add("-c")

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rolls out good and bad versions of a service. No request may fail, and at most one instance may be missing. */
 @NonetTest
-@Needs(usualClients = true, consul = true)
+@Needs(clients = 3, shippedJobs = true, consul = true)
 @Scenario(
         name = "rolling-update",
         summary = "A new version is rolled out or reverted, and no request fails.",

@@ -2,6 +2,7 @@ package io.nonet.jobs.internal.standin;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;

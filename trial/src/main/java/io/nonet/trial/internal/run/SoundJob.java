@@ -1,11 +1,11 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.chaos.internal.ProgramImage;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.model.GroupBlock;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.model.ServiceBlock;
 import io.nonet.jobs.internal.model.TaskBlock;
-import io.nonet.jobs.internal.standin.ProgramImage;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;

@@ -1,4 +1,4 @@
-package io.nonet.jobs.internal.standin;
+package io.nonet.chaos.internal;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Parallel;
@@ -10,17 +10,20 @@ import java.util.List;
 public final class ProgramImage {
     private static final String MAKE = """
             set -eo pipefail
+            stamp=$(stat --dereference --format '%n %s %y' $2 | md5sum | cut -c 1-32)
+            [ -z "$(docker images --quiet --filter label=stamp=$stamp $1)" ] || exit 0
             libraries=$({ ldd $2 2>/dev/null || true; } | grep -o '[[:space:]]/lib[^ ]*' | sort -u)
             folder=$(mktemp --directory)
             # Not straight from the machine: tar fails where Nomad links or unlinks a file for the driver exec meanwhile.
             cp --dereference --parents $2 $libraries /etc/passwd /etc/group $folder
-            tar --create --directory $folder $(ls $folder) | docker import - $1
+            chmod --recursive a+rX $folder
+            tar --create --directory $folder $(ls $folder) | docker import --change "LABEL stamp=$stamp" - $1
             rm --recursive $folder
             """;
 
     private ProgramImage() {}
 
-    /** Gives each client's Docker engine an image with these programs and other files, by their paths. */
+    /** Gives each client's Docker engine an image with these programs and other files, by their paths or patterns. Keeps one that is up to date. */
     public static void load(Cluster cluster, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
