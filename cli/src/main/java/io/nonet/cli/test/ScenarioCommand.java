@@ -364,7 +364,7 @@ public final class ScenarioCommand extends CliCommand {
         }
 
         private Topology fitted(JobCluster cluster, Topology base, List<JobFile> files) {
-            cluster.requireUsable();
+            cluster.requireUsable(base);
             try (Parser parser = new Parser(context.host(), base)) {
                 FittedCluster fitted =
                         cluster.fitted(base, new ParsedJobs(parser.read(files, base, true), List.of()), true);

@@ -130,7 +130,7 @@ public final class TryCommand extends CliCommand {
                 .add("Images", "--registry-login --registry-mirror --proxy")
                 .add(
                         "The cluster",
-                        "--layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --offline --client-disks")
+                        "--like --layout --config --no-config --save-topology --cluster --consul --nomad --binaries --no-consul --acl --plain-api --offline --client-disks")
                 .add("On DigitalOcean", "--on --region --size --max-cost --yes --ttl --operator")
                 .add(
                         "The run and its output",
@@ -259,7 +259,14 @@ public final class TryCommand extends CliCommand {
     /** Reads the job in Docker first, so that a wrong file costs nothing. The result is written before the droplets are removed, which may fail. */
     private int tryOnDroplets(
             Pipeline pipeline, CliContext inFolder, Consumer<TrialOutcome> tell, Function<JobResults, Integer> finish) {
-        FittedJob fitted = pipeline.fitOne(cloud.words());
+        return pipeline.fitOne(
+                cloud.words(),
+                tell,
+                finish,
+                fitted -> onDroplets(fitted, inFolder, name -> finish.apply(pipeline.tryOn(name, fitted, tell))));
+    }
+
+    private int onDroplets(FittedJob fitted, CliContext inFolder, Function<String, Integer> trial) {
         if (fitted.job().request().through().isPresent()) {
             throw wrong("--through: expected without --on digitalocean, which has no containers beside the cluster");
         }
@@ -268,11 +275,7 @@ public final class TryCommand extends CliCommand {
             cloud.dryRun(inFolder, topology, json);
             return ExitCode.OK;
         }
-        return cloud.run(
-                inFolder,
-                topology,
-                fitted.command().apply(topology),
-                name -> finish.apply(pipeline.tryOn(name, fitted, tell)));
+        return cloud.run(inFolder, topology, fitted.command().apply(topology), trial::apply);
     }
 
     private int fix(Pipeline pipeline, JobList list) {

@@ -106,6 +106,17 @@ public final class AgentTimers {
         return duration(autopilot.path("ServerStabilizationTime"), 10);
     }
 
+    /** The longest {@code kill_timeout} that a Nomad client grants. */
+    public Duration maxKillTimeout() {
+        return longest("/Client/MaxKillTimeout", 30);
+    }
+
+    /** How long a Nomad client lets a template's data settle before it renders them. */
+    public Duration templateWait() {
+        return longestOf(
+                Stream.of("Wait", "WaitBounds").map(block -> longest("/Client/TemplateConfig/" + block + "/Min", 0)));
+    }
+
     /** The deadline of a Nomad client's {@code drain_on_shutdown}; empty if none has that block. */
     public Optional<Duration> drainDeadline() {
         return reports.stream()

@@ -155,7 +155,7 @@ public enum FindingType {
     CANNOT_RUN(
             Gravity.LASTING,
             Accept.YES,
-            "The job cannot run as it is described. For example, its file is invalid, or a variable has no value.",
+            "The job cannot run as it is described. For example, its file is invalid, a variable has no value, or [your own agents would refuse it](real-jobs.md#on-your-own-clients).",
             "`nonet try --dry-run` shows the same within seconds. Give the job what it lacks, or let"
                     + " [stand-ins](real-jobs.md) make it up."),
     RENDER_FAILED(
@@ -540,6 +540,11 @@ public enum FindingType {
             Accept.NO,
             "No other client could take an instance while its own was away.",
             "Keep a spare client in production, or accept the gap."),
+    DRAIN_ON_SHUTDOWN(
+            Gravity.NOTE,
+            Accept.NO,
+            "A client drained itself when its agent was restarted, since it has `drain_on_shutdown` and leaves on the stop signal. Nomad does not make it eligible again.",
+            "Let the job survive a drain, and run `nomad node eligibility -enable -self` after each restart."),
     PINNED(
             Gravity.NOTE,
             Accept.NO,

@@ -171,7 +171,7 @@ final class ClientNodes {
     }
 
     /** Enough for all instances that it may get, and for as many canaries. */
-    private static OptionalInt announced(Client client, ToLongFunction<Demand> resource) {
+    static OptionalInt announced(Client client, ToLongFunction<Demand> resource) {
         long needed = 2 * client.taken.stream().mapToLong(resource).sum();
         return needed <= SURELY_THERE ? OptionalInt.empty() : OptionalInt.of((int) Math.min(MOST_ANNOUNCED, needed));
     }

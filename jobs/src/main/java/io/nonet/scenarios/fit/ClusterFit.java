@@ -1,5 +1,6 @@
 package io.nonet.scenarios.fit;
 
+import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Constraint;
 import io.nonet.scenarios.workload.AdaptedJob;
@@ -42,7 +43,7 @@ public final class ClusterFit {
     }
 
     /**
-     * Starts from a topology. Its clients must be alike; they lose their settings.
+     * Starts from a topology. Its clients must be alike; they lose their settings. Clients like the user's keep theirs.
      *
      * @param architecture of the machines, such as {@code amd64} or {@code arm64}
      */
@@ -64,6 +65,9 @@ public final class ClusterFit {
 
     /** Finds the cluster. It also names what keeps a job from running on it. */
     public FittedCluster fit(List<AdaptedJob> jobs) {
+        if (base.like().isPresent()) {
+            return onOwnClients(jobs);
+        }
         List<Demand> demands = demands(jobs);
         List<String> unmet = new ArrayList<>();
         List<String> remarks = new ArrayList<>();
@@ -93,9 +97,39 @@ public final class ClusterFit {
                 unmet);
     }
 
-    /** Adds only Vault and Connect, if jobs need them, and names what keeps a job from running whatever its placement. */
+    private FittedCluster onOwnClients(List<AdaptedJob> jobs) {
+        if (jobs.stream().anyMatch(job -> !job.refusals(base).isEmpty())) {
+            return complete(base, jobs);
+        }
+        OwnClients clients = new OwnClients(base);
+        List<String> unmet = new ArrayList<>();
+        for (Demand demand : demands(jobs)) {
+            unmet.addAll(ofMachines(demand));
+            demand.constraints.removeIf(one -> machines.decide(one.property().orElseThrow()));
+            int found = clients.place(demand);
+            if (found < demand.leastClients()) {
+                unmet.add(demand + " needs " + demand.leastClients() + " client(s), and " + found
+                        + " fit. If you have more, say how many with nomad-clients in nonet.yaml");
+            }
+        }
+        if (!allowsPrivileged) {
+            jobs.forEach(job -> unmet.addAll(Privileges.askedBy(job.model())));
+        }
+        List<String> assumed = new ArrayList<>();
+        Topology topology = base;
+        try {
+            topology = withApi(clients.topology(assumed::add), jobs);
+        } catch (TopologyException e) {
+            unmet.add("no cluster can have what is asked for: " + e.getMessage());
+        }
+        assumed.addAll(Differences.ofCluster(base, topology));
+        unmet.addAll(obstacles(topology, jobs));
+        return new FittedCluster(topology, assumed, unmet);
+    }
+
+    /** Adds only Vault and Connect, if jobs need them and the cluster is not like the user's, and names what keeps a job from running whatever its placement. */
     public static FittedCluster complete(Topology base, List<AdaptedJob> jobs) {
-        Topology topology = withComponents(base, jobs);
+        Topology topology = base.like().isPresent() ? base : withComponents(base, jobs);
         return new FittedCluster(topology, Differences.ofCluster(base, topology), obstacles(topology, jobs));
     }
 
@@ -109,6 +143,9 @@ public final class ClusterFit {
 
     /** Like {@link #complete}, and also names the groups that the clients do not fit. Leaves aside what only Nomad can tell. */
     public FittedCluster check(List<AdaptedJob> jobs) {
+        if (base.like().isPresent()) {
+            return onOwnClients(jobs);
+        }
         List<String> unmet = new ArrayList<>();
         boolean isKnown = base.configuration().stream().noneMatch(own -> own.agent() == Agent.NOMAD);
         for (Demand demand : demands(jobs)) {
@@ -200,14 +237,15 @@ public final class ClusterFit {
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElse(topology.region());
+        return withApi(topology.toBuilder().region(region).build(), jobs);
+    }
+
+    private static Topology withApi(Topology topology, List<AdaptedJob> jobs) {
         boolean callsApi = jobs.stream()
                 .flatMap(job -> job.model().tasks().stream())
                 .flatMap(task -> task.texts().get().stream())
                 .anyMatch(PLAIN_API.asPredicate());
-        return topology.toBuilder()
-                .region(region)
-                .plainApi(topology.plainApi() || callsApi)
-                .build();
+        return topology.toBuilder().plainApi(topology.plainApi() || callsApi).build();
     }
 
     /** Empty if any will do: Nomad takes {@code global} in a job for the agent's own. */
@@ -220,6 +258,9 @@ public final class ClusterFit {
         for (AdaptedJob job : jobs) {
             String prefix = jobs.size() == 1 ? "" : job.file().name() + ": ";
             job.obstacles(topology).forEach(obstacle -> found.add(prefix + obstacle));
+            if (!job.refusals(topology).isEmpty()) {
+                continue;
+            }
             job.obstaclesInNewVault().forEach(obstacle -> found.add(prefix + obstacle));
             if (!region(job).isEmpty() && !region(job).equals(topology.region())) {
                 found.add(prefix + "the job is for the region " + region(job) + ", and the cluster has only "

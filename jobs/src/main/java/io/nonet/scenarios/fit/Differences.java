@@ -54,7 +54,7 @@ final class Differences {
         return nodes.stream().map(NodeSpec::name).toList();
     }
 
-    private static String words(ClientSettings client) {
+    static String words(ClientSettings client) {
         List<String> words = new ArrayList<>();
         client.datacenter().ifPresent(name -> words.add("datacenter " + name));
         client.pool().ifPresent(name -> words.add("node pool " + name));

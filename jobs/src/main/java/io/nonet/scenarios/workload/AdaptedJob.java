@@ -12,6 +12,7 @@ import io.nonet.jobs.internal.model.JobEditor;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.outline.OwnBuilds;
 import io.nonet.jobs.internal.outline.Reading;
+import io.nonet.jobs.internal.refusals.Refusals;
 import io.nonet.jobs.internal.standin.MadeUp;
 import io.nonet.jobs.internal.standin.StandIns;
 import io.nonet.jobs.internal.template.TemplateData;
@@ -35,10 +36,16 @@ import java.util.stream.Stream;
  * @param file its needs include what was made up
  * @param unset the variables that have no value, unless the job has stand-ins. It cannot run then; placeholders only let it be read
  * @param model what Nonet has read from the job; its type is not part of the API
+ * @param written the job before stand-ins and shared volumes, as the user's own agents would get it
  */
-public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model) {
+public record AdaptedJob(
+        JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model, JobSpec written) {
     public AdaptedJob {
         unset = List.copyOf(unset);
+    }
+
+    public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset, JobModel model) {
+        this(file, spec, substitutes, unset, model, spec);
     }
 
     public AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, List<String> unset) {
@@ -64,8 +71,11 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         List<String> caveats = new LaterChanges(job.spec, job.model)
                 .withSettingsOf(isDefault ? file.hcl() : "")
                 .caveats(fact -> isDefault || fact.holdsIn(topology));
-        return job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats))
-                .adapted();
+        job = job.with(file.needs(), job.spec, new Substitutes(false, List.of(), caveats));
+        return topology.like().isEmpty()
+                ? job.adapted()
+                : NeutralSubstitutes.ofDrivers(
+                        NeutralSubstitutes.ofVariables(job, topology).adapted(), topology);
     }
 
     /** When a file with newer syntax is rewritten. */
@@ -78,7 +88,8 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
     private AdaptedJob adapted() {
         AdaptedJob read = runnable().withoutCsi();
         AdaptedJob job = file.needs().standIns() ? read.withStandIns() : read.withOwnBuilds();
-        return new AdaptedJob(job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model);
+        return new AdaptedJob(
+                job.file, job.spec, job.substitutes.changing(file::withoutSecrets), job.unset, job.model, spec);
     }
 
     /** Fills in what Nomad misses, until it parses the file or misses something else. */
@@ -307,7 +318,7 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return editor.spec();
     }
 
-    private AdaptedJob with(JobNeeds needs, JobSpec changed, Substitutes more) {
+    AdaptedJob with(JobNeeds needs, JobSpec changed, Substitutes more) {
         return new AdaptedJob(file.withNeeds(needs), changed, substitutes.and(more), unset);
     }
 
@@ -378,8 +389,28 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         return substitutes.and(VolumeLayout.expected(topology, this).changing(file::withoutSecrets));
     }
 
+    /**
+     * What the agents of this topology would refuse of it, each with its line and the agents' setting. Empty unless the topology is like the
+     * user's cluster. Stand-ins do not change it.
+     */
+    public List<String> refusals(Topology topology) {
+        if (topology.like().isEmpty() || !unset.isEmpty()) {
+            return List.of();
+        }
+        return new Refusals(
+                        topology,
+                        written,
+                        JobModel.of(written, file.name(), file.hcl()),
+                        file.needs().sharing().keySet())
+                .all().stream().map(file::withoutSecrets).toList();
+    }
+
     /** All that keeps it from running on a cluster of this topology, each with a remedy. Its placement is not among that. */
     public List<String> obstacles(Topology topology) {
+        List<String> refusals = refusals(topology);
+        if (!refusals.isEmpty()) {
+            return refusals;
+        }
         List<String> found = new ArrayList<>(Obstacles.of(this, topology));
         try {
             var unused = PlannedJob.fitToVersion(topology, this, warning -> {});
@@ -419,7 +450,8 @@ public record AdaptedJob(JobFile file, JobSpec spec, Substitutes substitutes, Li
         } catch (JobFileException e) {
             return Optional.empty();
         }
-        boolean isConfigured = topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
+        boolean isConfigured = topology.like().isPresent()
+                || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return JobValidation.errors(machine, fitted, isConfigured);
     }
 

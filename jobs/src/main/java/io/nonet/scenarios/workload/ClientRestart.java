@@ -9,10 +9,10 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.internal.NodeFiles;
 import java.time.Duration;
@@ -35,9 +35,10 @@ final class ClientRestart {
             grep -q "$1" /etc/service/dockerd/run || sed -i "2i [ ! -e $1 ] || . $1" /etc/service/dockerd/run
             """;
 
-    /** Adds the login to Nonet's own configuration: in a second file it would replace all other settings of the driver. */
+    /** Adds the login to the file with the plugins, in JSON or HCL: in a second file it would replace all other settings of the driver. */
     private static final String USE_LOGIN = """
-            grep -qF "$1" "$2" || sed -i 's|^ *"allow_privileged"|"auth": {"config": "'"$1"'"}, &|' "$2"
+            grep -qF "$1" "$2" || sed -i 's|^ *"allow_privileged"|"auth": {"config": "'"$1"'"}, &|
+                /^plugin "docker"/{n;s|$| auth { config = "'"$1"'" }|}' "$2"
             """;
 
     private ClientRestart() {}
@@ -49,7 +50,7 @@ final class ClientRestart {
         login.flatMap(DockerLogin::warning).ifPresent(new Story(cluster.timeline())::warn);
         List<MachineFile> files = settings(registry, login, settingsId);
         List<NodeSpec> clients = cluster.topology().nomadClients();
-        Parallel.forEach(clients, client -> configure(cluster.topology(), cluster.machine(client), registry, files));
+        Parallel.forEach(clients, client -> configure(cluster, cluster.machine(client), registry, files));
         await("clients with the new settings", TIMEOUT)
                 .until(() -> clients.stream().allMatch(client -> hasSettings(cluster, settingsId, client)));
     }
@@ -66,20 +67,23 @@ final class ClientRestart {
     }
 
     private static void configure(
-            Topology topology, Machine machine, JobNeeds.Registry registry, List<MachineFile> files) {
+            Cluster cluster, Machine machine, JobNeeds.Registry registry, List<MachineFile> files) {
         machine.write(files);
-        if (registry.isGiven() && topology.drivers(machine.node()).contains(Driver.DOCKER)) {
+        if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
+                String plugins = cluster.topology().like().isPresent()
+                        ? NodeFiles.NOMAD.replace(".json", ".production.hcl")
+                        : NodeFiles.NOMAD;
                 machine.run(
                         TIMEOUT,
                         "cannot give Nomad the registry login",
-                        List.of("sh", "-c", USE_LOGIN, "sh", LOGIN, NodeFiles.NOMAD));
+                        List.of("sh", "-c", USE_LOGIN, "sh", LOGIN, plugins));
             }
             List<String> useProxy = List.of("sh", "-c", USE_PROXY, "sh", PROXY);
             machine.run(TIMEOUT, "cannot set the proxy of the Docker engine", useProxy);
             machine.services().restart(Service.DOCKERD);
         }
-        machine.services().restart(Service.NOMAD);
+        new ClientAgent(cluster, machine.node()).restartWithoutLeaving();
     }
 
     private static List<MachineFile> settings(

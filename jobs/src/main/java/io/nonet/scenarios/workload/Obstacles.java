@@ -127,9 +127,7 @@ final class Obstacles {
                 || topology.nomadClients().stream().anyMatch(client -> privileges.areAllowedBy(client.client()));
         if (!privileges.areNone() && !mayBeAllowed) {
             found.accept(
-                    task.settings().get().origin(),
-                    "asks for " + privileges
-                            + ", which reaches this computer's kernel. Allow it with --allow-privileged, or in a topology file of your own");
+                    task.settings().get().origin(), privileges.lackConsent() + ", or in a topology file of your own");
         }
         task.artifacts().stream()
                 .filter(artifact -> topology.offline()

@@ -200,6 +200,7 @@ public record PlannedJob(JobSpec spec, Map<String, Integer> counts, Substitutes 
     /** Refuses a container in a namespace of its host, unless the clients allow that or the user's configuration may do so. */
     private static void requireOwnNamespaces(Topology topology, JobFile file, JobModel job) {
         if (!VersionFacts.GUARDS_HOST_NAMESPACES.holdsIn(topology)
+                || topology.like().isPresent()
                 || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD)) {
             return;
         }

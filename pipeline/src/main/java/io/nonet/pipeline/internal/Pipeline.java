@@ -88,7 +88,7 @@ public final class Pipeline implements AutoCloseable {
         withParsers(jobs, results, (job, parser) -> {
             try {
                 ParsedJobs parsed = parse(job, parser, true);
-                if (needsNoStart(job, parsed)) {
+                if (needsNoStart(job, parsed) || refusal(job, parsed).isPresent()) {
                     results.examined(job.entry(), examine(job, parser));
                     return;
                 }
@@ -130,15 +130,29 @@ public final class Pipeline implements AutoCloseable {
      * Fits a cluster to the only job, for a caller that launches it elsewhere.
      *
      * @param moreWords for the command that repeats the trial
-     * @throws JobFileException if the job cannot run
+     * @param tell gets the outcome if the user's own agents would refuse the job
+     * @param refused takes over then, in place of {@code launch}
+     * @throws JobFileException if the job cannot run for another reason
      */
-    public FittedJob fitOne(List<String> moreWords) {
+    public <T> T fitOne(
+            List<String> moreWords,
+            Consumer<TrialOutcome> tell,
+            Function<JobResults, T> refused,
+            Function<FittedJob, T> launch) {
         ReadJob job = readOne();
-        FittedJob fitted = fit(job, parse(job), moreWords);
+        ParsedJobs parsed = parse(job);
+        Optional<TrialOutcome> refusal = refusal(job, parsed);
+        if (refusal.isPresent()) {
+            tell.accept(refusal.get());
+            JobResults results = new JobResults(list, false);
+            results.tried(job, refusal.get(), Duration.ZERO);
+            return refused.apply(results);
+        }
+        FittedJob fitted = fit(job, parsed, moreWords);
         job.cluster()
                 .fitting()
                 .announce(fitted.cluster(), job.request().files().get(0).name());
-        return fitted;
+        return launch.apply(fitted);
     }
 
     /** Tries such a job on that cluster. Otherwise as {@link #tryOne}. */
@@ -173,7 +187,13 @@ public final class Pipeline implements AutoCloseable {
         job.cluster().requireNodes(job.request().selection());
         FittedJob fitted;
         try {
-            fitted = fit(job, parse(job), isForFix ? List.of("--fix") : List.of());
+            ParsedJobs parsed = parse(job);
+            Optional<TrialOutcome> refusal = refusal(job, parsed);
+            if (refusal.isPresent()) {
+                tell.accept(refusal.get());
+                return refusal.get();
+            }
+            fitted = fit(job, parsed, isForFix ? List.of("--fix") : List.of());
         } catch (RuntimeException e) {
             boolean isOfCluster = job.cluster().running().isPresent() && ErrorKind.of(e) != ErrorKind.BUG;
             if (!(e instanceof JobFileException || isOfCluster)) {
@@ -188,6 +208,18 @@ public final class Pipeline implements AutoCloseable {
                 .announce(fitted.cluster(), job.request().files().get(0).name());
         TrialRunner runner = new TrialRunner(host, frontend, runs, fitted);
         return (isForFix ? runner : runner.withoutNeedlessRepeats()).run(tell);
+    }
+
+    /** The outcome of a job that the user's own agents would refuse, which takes no launch. */
+    private static Optional<TrialOutcome> refusal(ReadJob job, ParsedJobs parsed) {
+        return parsed.refusedBy(job.cluster().base())
+                .map(result -> new TrialOutcome(
+                        result,
+                        TrialOutcome.End.JUDGED,
+                        job.request().onlyStarts(),
+                        parsed.jobs(),
+                        List.of(),
+                        Optional.empty()));
     }
 
     private List<ReadJob> readAll(JobResults results) {
@@ -254,7 +286,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private static ParsedJobs parse(ReadJob job, Parser parser, boolean withBatchJobs) {
-        job.cluster().fitting().requireUsable();
+        job.cluster().fitting().requireUsable(job.cluster().base());
         return ParsedJobs.of(
                 job.request(), files -> parser.read(files, job.cluster().base(), withBatchJobs));
     }
@@ -264,7 +296,7 @@ public final class Pipeline implements AutoCloseable {
         ClusterChoice choice = job.cluster();
         choice.requireNodes(job.request().selection());
         FittedCluster cluster = choice.running().isPresent()
-                ? new FittedCluster(choice.base(), List.of(), List.of())
+                ? choice.fitting().running(choice.base(), parsed)
                 : choice.fitting().fitted(choice.base(), parsed, job.request().onlyStarts());
         return new FittedJob(
                 job.with(job.request().forJobs(parsed, cluster.topology())),

@@ -7,7 +7,9 @@ import io.nonet.topology.Role;
 import io.nonet.topology.VersionRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
@@ -61,7 +63,7 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
     }
 
     /** The honoured settings of an agent. A node that was not derived gets those of the kinds that have its roles. */
-    AgentSettings settings(Agent agent, NodeSpec node) {
+    public AgentSettings settings(Agent agent, NodeSpec node) {
         String client = agent == Agent.CONSUL ? Components.CONSUL_CLIENT : Role.NOMAD_CLIENT.label();
         List<AgentSetting> settings = new ArrayList<>();
         for (String component : List.of(agent.servers().label(), client)) {
@@ -82,6 +84,9 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                 other -> other.name().equals(node.name()) && other.client().equals(node.client()),
                 other -> other.roles().equals(node.roles()) && other.client().equals(node.client()),
                 other -> other.client().equals(node.client()),
+                // A trial has added what the files leave open.
+                other -> other.name().equals(node.name()) && completes(node.client(), other.client()),
+                other -> completes(node.client(), other.client()),
                 other -> true);
         return likenesses.stream()
                 .flatMap(isAlike -> profiles.stream()
@@ -89,6 +94,29 @@ public record AgentProfiles(String folder, List<Profile> profiles, List<Note> no
                         .filter(profile -> profile.nodes().stream()
                                 .anyMatch(other -> other.runs().contains(component) && isAlike.test(other))))
                 .findFirst();
+    }
+
+    /** Whether a client differs from a kind only in its resources, and by more {@code meta}. */
+    private static boolean completes(ClientSettings client, ClientSettings kind) {
+        return client.meta().entrySet().containsAll(kind.meta().entrySet())
+                && completed(client, kind.meta(), kind.cpu(), kind.memory()).equals(kind);
+    }
+
+    /** A client with what its files leave open. It keeps the behaviour of its kind. */
+    public static ClientSettings completed(
+            ClientSettings client, Map<String, String> meta, OptionalInt cpu, OptionalInt memory) {
+        return new ClientSettings(
+                client.datacenter(),
+                client.nodeClass(),
+                client.pool(),
+                meta,
+                client.drivers(),
+                client.hostVolumes(),
+                client.hostNetworks(),
+                cpu,
+                memory,
+                client.privileged(),
+                client.capabilities());
     }
 
     /** The same nodes, in which the clients that were not derived and have no settings become those of each kind in turn. */

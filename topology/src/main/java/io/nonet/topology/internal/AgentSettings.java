@@ -79,7 +79,7 @@ public record AgentSettings(List<AgentSetting> all) {
     }
 
     Optional<AgentSetting> last(String key) {
-        return values().filter(setting -> setting.key().equals(key)).reduce((earlier, later) -> later);
+        return values().filter(setting -> setting.key().equalsIgnoreCase(key)).reduce((earlier, later) -> later);
     }
 
     /** All but the blocks. */
@@ -99,6 +99,19 @@ public record AgentSettings(List<AgentSetting> all) {
 
     public List<String> texts(String key) {
         return last(key).map(AgentSetting::values).orElse(List.of());
+    }
+
+    /** Unlike {@link #texts}, it tells an empty list from none. */
+    public Optional<List<String>> list(String key) {
+        return last(key).map(AgentSetting::values);
+    }
+
+    /** A file in HCL with the settings of one block, and over them those of a text. */
+    public String blockWith(String block, String hcl) {
+        return ConfigurationWriter.write(Stream.concat(
+                        all.stream().filter(setting -> setting.isWithin(block)),
+                        ConfigurationReader.read("", hcl).stream())
+                .toList());
     }
 
     public boolean isOn(String key, boolean byDefault) {

@@ -92,7 +92,8 @@ public final class LaterChanges {
 
     /** Those with which no client of this topology starts the job, although Nomad accepts it. */
     List<String> mistakesOn(Topology topology) {
-        boolean isConfigured = topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
+        boolean isConfigured = topology.like().isPresent()
+                || topology.configuration().stream().anyMatch(own -> own.agent() == Agent.NOMAD);
         return words(
                 fact -> fact.holdsIn(topology)
                         && (fact.equals(VersionFacts.LACKS_IMPURE_SPRIG)

@@ -20,6 +20,11 @@ public final class Mounts {
                 .replaceFirst("^(\\.?/)+", "");
     }
 
+    /** Whether a path that a task names leads out of its allocation's folder. */
+    public static boolean isOnHost(String path) {
+        return path.startsWith("/") || (inTask(path) + "/").startsWith("../../");
+    }
+
     /** Where a volume or a bound path is on the clients, if Nonet makes it. */
     public static String folder(String name, boolean isShared) {
         return (isShared ? HostVolume.SHARED : OWN_VOLUMES) + "/"

@@ -8,6 +8,11 @@ package io.nonet.jobs.internal.model;
  * @param hostNetwork empty if the file leaves it out
  */
 public record PortBlock(Origin origin, String label, int number, int to, String hostNetwork) {
+    /** Whether it asks for another host network than the default one, by a fixed name. */
+    public boolean namesHostNetwork() {
+        return !hostNetwork.isEmpty() && !hostNetwork.equals("default") && !hostNetwork.contains("${");
+    }
+
     public boolean isStatic() {
         return number > 0;
     }

@@ -17,10 +17,32 @@ public record Privileges(boolean privileged, List<String> capabilities) {
         return new Privileges(
                 settings.isTrue("privileged"),
                 settings.texts("cap_add").stream()
-                        .map(name -> name.toLowerCase(Locale.ROOT).replaceFirst("^cap_", ""))
+                        .map(Privileges::capability)
                         .filter(name -> !LinuxCapabilities.USUAL.contains(name))
                         .distinct()
                         .toList());
+    }
+
+    /** Why each task of a job that asks for some does not run without the user's consent. */
+    public static List<String> askedBy(JobModel job) {
+        return job.tasks().stream()
+                .filter(task -> !task.settings().get().privileges().areNone())
+                .map(task -> task.settings()
+                        .get()
+                        .origin()
+                        .locate("task " + task.name() + " "
+                                + task.settings().get().privileges().lackConsent()))
+                .toList();
+    }
+
+    /** The same for these, in words that follow a task's name. */
+    public String lackConsent() {
+        return "asks for " + this + ", which reaches this computer's kernel. Allow it with --allow-privileged";
+    }
+
+    /** A name as Nomad writes it. */
+    public static String capability(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceFirst("^cap_", "");
     }
 
     public boolean areNone() {

@@ -29,14 +29,14 @@ public final class GroupClaim {
         this.group = group;
     }
 
-    private Stream<PortBlock> ports() {
+    public Stream<PortBlock> ports() {
         return Stream.concat(
                 group.ports().stream(), group.tasks().stream().flatMap(task -> task.resources().ports().stream()));
     }
 
     public List<String> hostNetworks() {
-        return ports().map(PortBlock::hostNetwork)
-                .filter(name -> !name.isEmpty() && !name.equals("default") && !name.contains("${"))
+        return ports().filter(PortBlock::namesHostNetwork)
+                .map(PortBlock::hostNetwork)
                 .toList();
     }
 

@@ -48,6 +48,7 @@ public final class TemplateSyntax {
 
     private final String text;
     private final Set<String> functions = new LinkedHashSet<>();
+    private final Set<String> files = new LinkedHashSet<>();
     private final Set<String> variables = new HashSet<>(Set.of("$"));
     private final Deque<Token> open = new ArrayDeque<>();
     private Optional<String> error = Optional.empty();
@@ -69,6 +70,11 @@ public final class TemplateSyntax {
         return functions.stream()
                 .filter(name -> !FUNCTIONS.contains(name) && !name.matches("sprig_\\w+"))
                 .toList();
+    }
+
+    /** The fixed paths that it gives the function {@code file}. */
+    public List<String> files() {
+        return List.copyOf(files);
     }
 
     /** All that it calls. */
@@ -103,6 +109,12 @@ public final class TemplateSyntax {
         // Its parser takes an assignment for a declaration, too.
         variables.addAll(words.subList(0, Math.max(0, Math.max(words.lastIndexOf(":="), words.lastIndexOf("=")))));
         action.forEach(this::read);
+        for (int i = 1; i < words.size(); i++) {
+            String word = words.get(i);
+            if (words.get(i - 1).equals("file") && word.matches("([\"`]).*\\1")) {
+                files.add(word.substring(1, word.length() - 1));
+            }
+        }
         if (Collections.frequency(words, "(") != Collections.frequency(words, ")")) {
             wrong("a parenthesis without its partner", first.start());
         }

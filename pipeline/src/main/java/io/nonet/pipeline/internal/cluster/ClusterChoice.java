@@ -40,11 +40,12 @@ public record ClusterChoice(
             return new ClusterChoice(choice.temporary(Topology.nineNodes().name()), running, false, parallel, fitting);
         }
         choice.requireAtMostOfflineWith("--cluster");
-        fitting.requireNoOptions("with --cluster");
+
         if (parallel.orElse(1) > 1) {
             throw PARALLEL.wrong("expected without --cluster, since it launches its clusters");
         }
         Topology topology = frontend.open(running.get()).topology();
+        fitting.requireNoOptions(topology, "with --cluster");
         choice.requireOffline(topology);
         return new ClusterChoice(topology, running, false, parallel, fitting);
     }

@@ -1,5 +1,6 @@
 package io.nonet.pipeline.internal.cluster;
 
+import io.nonet.jobs.internal.model.Privileges;
 import io.nonet.jobs.internal.settings.Key;
 import io.nonet.jobs.internal.settings.Settings;
 import io.nonet.junit.Story;
@@ -39,7 +40,16 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
      * @param when such as {@code with --cluster}
      */
     public void requireNoOptions(String when) {
-        for (Key key : KEYS) {
+        refuse(KEYS, when);
+    }
+
+    /** The same for a cluster whose clients the user has chosen. Agents' files give no consent to privileged tasks on this computer. */
+    void requireNoOptions(Topology chosen, String when) {
+        refuse(chosen.like().isPresent() ? List.of(SAVE_TOPOLOGY) : KEYS, when);
+    }
+
+    private void refuse(List<Key> keys, String when) {
+        for (Key key : keys) {
             if (settings.isOn(key)) {
                 throw key.wrong("has no effect " + when + ", since Nonet does not choose the clients then");
             }
@@ -47,9 +57,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     }
 
     /** Refuses them if the user has chosen the clients. */
-    public void requireUsable() {
+    public void requireUsable(Topology base) {
         if (!choice.leavesClientsOpen()) {
-            requireNoOptions("with a topology file of your own");
+            requireNoOptions(base, base.like().isPresent() ? "with --like" : "with a topology file of your own");
         }
     }
 
@@ -80,6 +90,23 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
                 List.of());
     }
 
+    /**
+     * A cluster that runs, as it is.
+     *
+     * @throws JobFileException if only the agents' files allow what a job may do to this computer
+     */
+    public FittedCluster running(Topology topology, ParsedJobs parsed) {
+        if (topology.like().isPresent() && !settings.isOn(ALLOW_PRIVILEGED)) {
+            for (AdaptedJob job : parsed.ofAllVersions()) {
+                List<String> asked = Privileges.askedBy(job.model());
+                if (!asked.isEmpty()) {
+                    throw new JobFileException(job.file().withoutSecrets(Story.reason(job.refusal(asked))));
+                }
+            }
+        }
+        return new FittedCluster(topology, List.of(), List.of());
+    }
+
     /** Old versions never run beside the new ones, so they count only if they need something more. */
     private List<AdaptedJob> withOldVersions(Topology base, ParsedJobs parsed) {
         if (OldVersions.of(parsed.jobs(), parsed.old()).equals(parsed.jobs())) {
@@ -96,7 +123,9 @@ public record JobCluster(Host host, Settings settings, TopologyChoice choice) {
     }
 
     private FittedCluster fitOrComplete(Topology base, List<AdaptedJob> jobs) {
-        return choice.leavesClientsOpen() ? fit(base, jobs) : ClusterFit.complete(base, jobs);
+        return choice.leavesClientsOpen() || base.like().isPresent()
+                ? fit(base, jobs)
+                : ClusterFit.complete(base, jobs);
     }
 
     /** Fits a cluster to jobs, or checks them against the user's. */

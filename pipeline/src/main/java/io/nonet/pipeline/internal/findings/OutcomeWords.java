@@ -2,6 +2,7 @@ package io.nonet.pipeline.internal.findings;
 
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
 import io.nonet.reports.html.Survival;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.run.TrialOutcome;
@@ -16,6 +17,10 @@ public final class OutcomeWords {
     /** Such as {@code not survived}. */
     public static String result(TrialOutcome outcome) {
         TrialResult result = outcome.result();
+        if (result.verdict() == Verdict.FAILED
+                && result.otherFindings().stream().anyMatch(FindingType.CANNOT_RUN::matches)) {
+            return "cannot run";
+        }
         if (outcome.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {
             return result.survived() ? "healthy" : "not healthy";
         }

@@ -93,6 +93,7 @@ final class ChangedValues {
                 .map(one -> one.block().longestDelay())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
+                .plus(stage.jobs.timers.clients().templateWait())
                 .plus(ShortTimers.LEASE)
                 .plus(Polling.SOON);
         stage.waits.until("the tasks have the new values", limit, Waits.that(() -> {
@@ -107,8 +108,10 @@ final class ChangedValues {
             return reached.size() == affected.size();
         }));
         // A task that is told to restart goes on for its shutdown_delay.
-        stage.waits.until("the tasks that restart have ended", Waits.RECOVERY, Waits.that(() -> reached.stream()
-                .noneMatch(one -> one.task().reload().events().stream()
+        stage.waits.until(
+                "the tasks that restart have ended",
+                Waits.RECOVERY.plus(stage.jobs.killTimeout()),
+                Waits.that(() -> reached.stream().noneMatch(one -> one.task().reload().events().stream()
                         .reduce("", (earlier, later) -> later)
                         .matches("Restart Signaled|Waiting for shutdown delay"))));
         stage.faults.hold();

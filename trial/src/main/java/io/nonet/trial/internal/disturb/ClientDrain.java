@@ -1,11 +1,15 @@
 package io.nonet.trial.internal.disturb;
 
+import io.nonet.chaos.ProcessFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.DrainSpec;
 import io.nonet.client.nomad.Nodes;
+import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.jobs.internal.model.Strategy;
 import io.nonet.observe.Observation.NodeState;
 import io.nonet.observe.Observation.State;
+import io.nonet.observe.internal.Help;
 import io.nonet.scenarios.workload.JobTimes;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -13,8 +17,10 @@ import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.Sighting.DrainedItself;
 import io.nonet.trial.internal.round.Sighting.StillThere;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +32,12 @@ import java.util.stream.Collectors;
 
 /** Drains a client without a deadline, which would hide that the drain is stuck. For batch jobs it is over: only that stops their work. */
 final class ClientDrain {
-    /** For {@code shutdown_delay}, {@code kill_timeout} and status updates. */
+    /** For {@code shutdown_delay} and status updates. */
     private static final Duration TO_STOP = Duration.ofMinutes(1);
 
     private static final Duration FOR_THE_DRAINER = Duration.ofSeconds(8);
+
+    private static final Duration LONGEST_DEADLINE = Duration.ofMinutes(5);
 
     private final Stage stage;
     private final NodeSpec client;
@@ -40,12 +48,16 @@ final class ClientDrain {
 
     /** Picks a client that runs some of these groups. */
     ClientDrain(Stage stage, Predicate<Group> which) {
+        this(stage, stage.victims.pickClient(which));
+    }
+
+    ClientDrain(Stage stage, NodeSpec client) {
         this.stage = stage;
-        this.client = stage.victims.pickClient(which);
+        this.client = client;
         this.nodes = stage.cluster.nomad().nodes();
-        this.there = stage.jobs.running().stream()
+        this.there = new ArrayList<>(stage.jobs.running().stream()
                 .filter(allocation -> allocation.nodeName().equals(client.name()))
-                .toList();
+                .toList());
         this.id = there.get(0).nodeId();
     }
 
@@ -77,6 +89,46 @@ final class ClientDrain {
         stage.faults.evaluateSkippedJobs();
     }
 
+    /** Restarts an agent that drains its client when it stops. Nobody makes the client eligible again while the jobs are measured. */
+    void byRestart() {
+        if (new ClientAgent(stage.cluster, client).sparesSystemJobs()) {
+            there.removeIf(one -> stage.jobs.groups().stream().anyMatch(group -> group.isSystem() && group.has(one)));
+        }
+        stage.faults.afterwards(() -> {
+            if (isIneligible()) {
+                Help.give(
+                        stage.cluster.timeline(),
+                        "make " + client.name() + " eligible again",
+                        () -> nodes.stopDrain(id, true));
+            }
+            record(State.UP);
+        });
+        stage.faults.during(new ProcessFault(client, Service.NOMAD, ProcessFault.Action.RESTART), () -> {
+            record(State.DRAINED);
+            // Its deadline ends a drain that is stuck.
+            stage.jobs
+                    .timers
+                    .clients()
+                    .drainDeadline()
+                    .filter(deadline -> deadline.compareTo(LONGEST_DEADLINE) <= 0)
+                    .ifPresent(deadline -> stage.waits.until(
+                            "the drain has ended by its deadline",
+                            deadline.plus(Polling.SOON),
+                            Waits.that(() -> left().isEmpty())));
+            if (awaitEnd()) {
+                stage.comeback.awaitElsewhere(Away.of(client), TrialJob::unplaced);
+            }
+        });
+        DrainedItself seen = new DrainedItself(client.name(), isIneligible());
+        stage.jobs.all.forEach(job -> stage.notes.saw(job, seen));
+    }
+
+    private boolean isIneligible() {
+        return nodes.read(id)
+                .filter(node -> node.schedulingEligibility().equals("ineligible"))
+                .isPresent();
+    }
+
     private void record(State state) {
         stage.cluster.timeline().record(new NodeState(client.name(), Optional.empty(), state));
     }
@@ -95,7 +147,8 @@ final class ClientDrain {
                 .map(job -> new JobTimes(job.spec()).drainDeadline(there.size()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow()
-                .plus(TO_STOP);
+                .plus(TO_STOP)
+                .plus(stage.jobs.killTimeout().multipliedBy(there.size()));
         lastProgress = stage.cluster.timeline().nanos();
         stage.waits.until(client.name() + " is drained", limit, () -> {
             List<Allocation> left = left();

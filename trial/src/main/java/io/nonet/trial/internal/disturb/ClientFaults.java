@@ -43,7 +43,8 @@ final class ClientFaults {
      * limit for outages: that must hold for the longest, which begins just after a heartbeat.
      */
     static void awaitHeartbeats(Stage stage, Away away) {
-        stage.story.await("wait for a heartbeat of " + away.name(), Polling.SOON.multipliedBy(2), () -> {
+        Duration limit = stage.jobs.timers.servers().heartbeatInterval().plus(Polling.SOON);
+        stage.story.await("wait for a heartbeat of " + away.name(), limit, () -> {
             Heartbeats heartbeats = stage.limits.maxOutage().isPresent() && !stage.jobs.areBatchJobs()
                     ? new Heartbeats(stage.cluster, stage.story)
                     : stage.setup.heartbeats();
@@ -59,10 +60,9 @@ final class ClientFaults {
     static void awaitGivenUp(Stage stage, Away away) {
         stage.waits.forCluster(
                 "Nomad gives up " + away.name(),
-                Waits.RECOVERY,
+                stage.jobs.timers.recovery(),
                 Waits.that(() -> stage.cluster.nomad().nodes().list().stream()
                         .noneMatch(node -> away.has(node.name()) && node.isReady())));
-        stage.faults.evaluateSkippedJobs();
     }
 
     static void sideBySide(Stage stage) {

@@ -64,6 +64,11 @@ public interface Disturber {
                 : new LostAgents(round.stream().map(one -> (AgentLoss) of(one)).toList());
     }
 
+    /** What it amounts to with the settings of these agents. */
+    default Disturber on(Setup setup) {
+        return this;
+    }
+
     /** What it does to jobs, and so what may fail. */
     Impact impact();
 

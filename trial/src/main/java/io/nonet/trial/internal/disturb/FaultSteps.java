@@ -10,11 +10,14 @@ import io.nonet.cluster.internal.Workarounds;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
+import io.nonet.trial.internal.jobs.InconclusiveException;
 import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.CheckRuns;
+import io.nonet.trial.internal.round.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /** Takes the faults of a disturbance through their steps: inject, prove, hold, heal, prove. */
@@ -28,12 +31,15 @@ public final class FaultSteps {
     private final Waits waits;
     private final CheckRuns check;
     private final RoundNotes notes;
+    private final Queue<Runnable> help;
+    private List<String> unhealed = List.of();
     private long injectedAt;
     private long provedAt;
     private long heldUntil;
     private long healedAt;
 
-    FaultSteps(Setup setup, CheckRuns check, RoundNotes notes) {
+    FaultSteps(Setup setup, CheckRuns check, RoundNotes notes, Queue<Runnable> help) {
+        this.help = help;
         this.setup = setup;
         this.cluster = setup.cluster();
         this.story = new Story(cluster.timeline());
@@ -132,15 +138,40 @@ public final class FaultSteps {
         }
     }
 
+    /** Waits until the cluster has healed by itself. If it does not, the jobs are measured on it as it is. */
     void awaitCluster() {
-        story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> cluster.readiness()
-                .recover(Polling.READY_AGAIN));
+        unhealed = story.await(
+                "wait until the cluster is ready", setup.jobs().timers.recovery(), () -> cluster.readiness()
+                        .awaitUnaided());
+        if (!unhealed.isEmpty()) {
+            story.warn(notHealed());
+            afterwards(() -> {
+                cluster.readiness().recover(Polling.READY_AGAIN);
+                unhealed = List.of();
+            });
+        }
         evaluateSkippedJobs();
     }
 
-    /** Call it when a client has gone down, returned or become eligible. */
+    /** @throws InconclusiveException if the cluster has not healed by itself, for which no job is to blame */
+    public void requireHealed() {
+        if (!unhealed.isEmpty()) {
+            throw new InconclusiveException(notHealed());
+        }
+    }
+
+    private String notHealed() {
+        return "The cluster did not heal by itself: " + Phrases.some(unhealed) + ".";
+    }
+
+    /** Puts off Nonet's help until the jobs' recovery is measured. */
+    void afterwards(Runnable deed) {
+        help.add(deed);
+    }
+
+    /** Call it when a client has returned or become eligible. It takes effect {@link #afterwards}. */
     void evaluateSkippedJobs() {
-        new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
+        afterwards(() -> new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs());
     }
 
     /** Keeps the cluster as it is for as long as the user wants, and until the user's check has run. */

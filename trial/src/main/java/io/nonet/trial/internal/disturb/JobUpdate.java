@@ -92,6 +92,7 @@ final class JobUpdate {
     Duration limitOfOne() {
         JobTimes times = new JobTimes(job.spec());
         return stage.limits.extend(Waits.RECOVERY
+                .plus(stage.jobs.killTimeout())
                 .plus(times.minHealthyTime())
                 .plus(job.model.update().stagger().orElse(Duration.ZERO)));
     }

@@ -12,6 +12,8 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.trial.internal.jobs.Waits;
+import io.nonet.trial.internal.round.Phrases;
+import java.time.Duration;
 import java.util.List;
 
 /** Steps that the disturbances of a leader share. */
@@ -29,7 +31,9 @@ final class LeaderFaults {
         }
         stage.story.warn(
                 "These clients are servers, too, and Nonet took away only one that did not lead Nomad. If the leader's machine is"
-                        + " lost, Nomad replaces its tasks five minutes later; nonet scenario run lost-machine shows that.");
+                        + " lost, Nomad replaces its tasks "
+                        + Phrases.time(stage.jobs.timers.servers().failoverHeartbeatTtl())
+                        + " later; nonet scenario run lost-machine shows that.");
         if (!agreedLeader(stage, nomad).equals(client)) {
             return;
         }
@@ -41,9 +45,8 @@ final class LeaderFaults {
             injection.heal();
             injection.awaitHealed();
         }
-        stage.story.await("wait until the cluster is ready", Polling.READY_AGAIN, () -> stage.cluster
-                .readiness()
-                .recover(Polling.READY_AGAIN));
+        stage.faults.awaitCluster();
+        stage.faults.requireHealed();
     }
 
     static AgentSystem system(Stage stage, Agent agent) {
@@ -56,8 +59,9 @@ final class LeaderFaults {
                 .toList();
 
         stage.waits.forCluster(
-                "the other servers elect a leader", Waits.RECOVERY, Waits.that(() -> !system.leader(others)
-                        .equals(leader)));
+                "the other servers elect a leader",
+                stage.jobs.timers.recovery(),
+                Waits.that(() -> !system.leader(others).equals(leader)));
     }
 
     static NodeSpec leader(Stage stage, AgentSystem system) {
@@ -65,8 +69,9 @@ final class LeaderFaults {
     }
 
     private static NodeSpec agreedLeader(Stage stage, AgentSystem system) {
-        return stage.story.await("wait until all servers name one leader", Polling.SOON, () -> Polling.await(
-                        "a leader that all servers agree on", Polling.SOON)
+        Duration limit = stage.jobs.timers.recovery();
+        return stage.story.await("wait until all servers name one leader", limit, () -> Polling.await(
+                        "a leader that all servers agree on", limit)
                 .until(system::leader, any -> true));
     }
 }

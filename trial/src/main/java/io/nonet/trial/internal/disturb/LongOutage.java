@@ -5,11 +5,17 @@ import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.round.Sighting.Retries;
 import io.nonet.trial.internal.round.Sighting.Shortened;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Waits out an outage of Consul, Nomad or Vault that is longer than templates retry. Needs {@link ShortTimers}. */
 final class LongOutage {
+
+    /** {@code DefaultRetryAttempts} of consul-template. */
+    private static final int USUAL_ATTEMPTS = 12;
+
+    private static final Duration LONGEST_RETRIES = Duration.ofMinutes(5);
 
     private LongOutage() {}
 
@@ -19,7 +25,7 @@ final class LongOutage {
         // One task that fails ends the others of its allocation.
         stage.waits.until(
                 "templates have used up their retries",
-                limit.plus(stage.limits.hold()),
+                limit.plus(moreRetries(stage, templates, system)).plus(stage.limits.hold()),
                 Waits.that(() -> !templates.isEmpty()
                         && templates.stream()
                                 .allMatch(one -> gaveUp(one)
@@ -41,18 +47,27 @@ final class LongOutage {
                     .distinct()
                     .toList();
             boolean hasRetriesLeft = killed.isEmpty()
-                    && own.stream().anyMatch(one -> one.isWatched() && !retriesForEver(stage, one, system));
+                    && own.stream().anyMatch(one -> one.isWatched() && attempts(stage, one, system) != 0);
             stage.notes.saw(job, new Retries(system, killed, hasRetriesLeft));
         });
     }
 
-    private static boolean retriesForEver(Stage stage, LiveTemplate template, String system) {
+    /** For the attempts that the clients have beyond the usual ones. Beyond the limit the result says that retries are left. */
+    static Duration moreRetries(Stage stage, List<LiveTemplate> templates, String system) {
+        int most =
+                templates.stream().mapToInt(one -> attempts(stage, one, system)).reduce(USUAL_ATTEMPTS, Math::max);
+        // Vault's own client repeats each attempt.
+        Duration each = system.equals("Vault") ? Duration.ofSeconds(6) : Duration.ofMillis(400);
+        return Collections.min(List.of(each.multipliedBy((long) most - USUAL_ATTEMPTS), LONGEST_RETRIES));
+    }
+
+    /** Zero for no limit. */
+    private static int attempts(Stage stage, LiveTemplate template, String system) {
         return stage.cluster
-                        .nomad(template.client().node())
-                        .agent()
-                        .configuration()
-                        .at("/Client/TemplateConfig/" + system + "Retry/Attempts")
-                        .asInt(-1)
-                == 0;
+                .nomad(template.client().node())
+                .agent()
+                .configuration()
+                .at("/Client/TemplateConfig/" + system + "Retry/Attempts")
+                .asInt(USUAL_ATTEMPTS);
     }
 }

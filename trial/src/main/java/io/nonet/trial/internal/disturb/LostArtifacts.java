@@ -111,7 +111,7 @@ final class LostArtifacts implements Disturber {
             stage.story.step("have Nomad replace " + Phrases.name(instance), () -> job.replace(group, instance));
             stage.waits.until(
                     "a download fails",
-                    group.shutdownDelay().plus(Group.MAX_KILL_TIMEOUT).plus(Polling.SOON),
+                    group.shutdownDelay().plus(group.killTimeout()).plus(Polling.SOON.multipliedBy(2)),
                     Waits.that(() -> failedTask.get().isPresent()));
             Optional<String> task = failedTask.get();
             if (task.isEmpty()) {

@@ -35,7 +35,7 @@ final class LostConsulAgent implements AgentLoss {
                 new ProcessFault(client, Service.CONSUL, ProcessFault.Action.KILL),
                 () -> stage.waits.forCluster(
                         "Consul reports " + client + " as failed",
-                        Waits.RECOVERY,
+                        stage.jobs.timers.recovery(),
                         Waits.that(() -> stage.cluster.topology().consulServers().stream()
                                 .filter(server -> !server.name().equals(client))
                                 .flatMap(server -> stage.cluster.consul(server).agent().members().stream())

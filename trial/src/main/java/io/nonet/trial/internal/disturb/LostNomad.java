@@ -22,8 +22,6 @@ import java.util.function.BinaryOperator;
 
 /** Kills all Nomad servers for longer than templates retry. The clients and their tasks stay. */
 final class LostNomad implements Disturber {
-    /** A client that has lost its servers notices that at its next heartbeat. Templates have used up their retries by then. */
-    private static final Duration TO_NOTICE = Duration.ofSeconds(30);
 
     @Override
     public Impact impact() {
@@ -67,10 +65,17 @@ final class LostNomad implements Disturber {
         List<Allocation> running = stage.jobs.running().stream()
                 .filter(one -> groups.stream().anyMatch(group -> group.has(one)))
                 .toList();
+        // A client notices the loss of its servers at its next heartbeat.
+        Duration toNotice = stage.jobs
+                .timers
+                .servers()
+                .heartbeatInterval()
+                .plusSeconds(10)
+                .plus(LongOutage.moreRetries(stage, templates, "Nomad"));
         Duration limit = groups.stream()
-                .map(group -> group.stopsAfterDisconnect().plus(TO_NOTICE))
-                .filter(time -> time.compareTo(Waits.RECOVERY) <= 0)
-                .reduce(TO_NOTICE, BinaryOperator.maxBy(Comparator.naturalOrder()))
+                .map(group -> group.stopsAfterDisconnect().plus(toNotice))
+                .filter(time -> time.compareTo(stage.jobs.timers.recovery()) <= 0)
+                .reduce(toNotice, BinaryOperator.maxBy(Comparator.naturalOrder()))
                 .plus(stage.limits.hold());
         Topology topology = stage.cluster.topology();
         topology.nodes().forEach(stage.victims::disturbs);
@@ -87,12 +92,13 @@ final class LostNomad implements Disturber {
                 .filter(one -> !Processes.run(stage.cluster, one))
                 .toList();
         stage.waits.until(
-                "Nomad knows which tasks have ended", Waits.RECOVERY, Waits.that(() -> stage.jobs.running().stream()
-                        .noneMatch(
-                                one -> ended.stream().anyMatch(old -> old.id().equals(one.id())))));
+                "Nomad knows which tasks have ended",
+                stage.jobs.timers.recovery(),
+                Waits.that(() -> stage.jobs.running().stream().noneMatch(one -> ended.stream()
+                        .anyMatch(old -> old.id().equals(one.id())))));
         LongOutage.note(stage, templates, "Nomad", ShortTimers.OF_NOMAD);
         for (Group group : groups) {
-            if (group.stopsAfterDisconnect().plus(TO_NOTICE).compareTo(limit) > 0) {
+            if (group.stopsAfterDisconnect().plus(toNotice).compareTo(limit) > 0) {
                 stage.notes.notShown(
                         stage.jobs.of(group),
                         group + " stops only after " + Phrases.time(group.stopsAfterDisconnect())

@@ -20,11 +20,12 @@ final class PowerLoss {
 
     /** Until a client reports, the servers call its dead tasks running. */
     static void awaitNews(Stage stage, List<Task> before) {
-        stage.waits.until("Nomad knows that the tasks have ended", Waits.RECOVERY, Waits.that(() -> before.stream()
-                .allMatch(task -> {
-                    Task now = task.reload();
-                    return now.allocation().isEnded()
-                            || !now.state().events().equals(task.state().events());
-                })));
+        stage.waits.until(
+                "Nomad knows that the tasks have ended", stage.jobs.timers.recovery(), Waits.that(() -> before.stream()
+                        .allMatch(task -> {
+                            Task now = task.reload();
+                            return now.allocation().isEnded()
+                                    || !now.state().events().equals(task.state().events());
+                        })));
     }
 }

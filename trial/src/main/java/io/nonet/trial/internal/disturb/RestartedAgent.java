@@ -2,7 +2,9 @@ package io.nonet.trial.internal.disturb;
 
 import io.nonet.chaos.ProcessFault;
 import io.nonet.cluster.Service;
+import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.topology.NodeSpec;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Impact;
@@ -19,6 +21,17 @@ final class RestartedAgent implements Disturber {
 
     /** Nomad's usual splay, and more. */
     private static final Duration LONGEST_SPLAY = Duration.ofSeconds(15);
+
+    @Override
+    public Disturber on(Setup setup) {
+        return setup.jobs().groups().stream()
+                        .flatMap(group ->
+                                ClientProperties.allowing(setup.cluster().topology(), group.block()).stream())
+                        .distinct()
+                        .anyMatch(client -> new ClientAgent(setup.cluster(), client).drainsAtStop())
+                ? new DrainingRestart()
+                : this;
+    }
 
     @Override
     public Impact impact() {
@@ -42,7 +55,10 @@ final class RestartedAgent implements Disturber {
 
     @Override
     public void run(Stage stage) {
-        NodeSpec client = stage.victims.pickClient(any -> true);
+        restart(stage, stage.victims.pickClient(any -> true));
+    }
+
+    static void restart(Stage stage, NodeSpec client) {
         Duration splay = stage.jobs.groups().stream()
                 .flatMap(group -> group.block().templates().stream())
                 .filter(TemplateBlock::tellsItsTask)

@@ -3,10 +3,12 @@ package io.nonet.trial.internal.disturb;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Parallel;
-import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
@@ -35,7 +37,7 @@ public final class ShortTimers implements AutoCloseable {
 
     private static final String SERVICE = "/etc/service/vault-leases";
 
-    /** Its name comes before those of the user's files, so a block {@code template} there wins. */
+    /** Its name comes before those of the files that the user adds, so a block {@code template} there wins. */
     private static final String SETTINGS = "/etc/nomad.d/short-timers.hcl";
 
     private static final int PORT = 8299;
@@ -57,7 +59,7 @@ public final class ShortTimers implements AutoCloseable {
                 .step(
                         "shorten the clients' timers for templates",
                         () -> restartAfter(client -> {
-                            client.write(List.of(settings()));
+                            client.write(List.of(settings(client.node())));
                             if (!cluster.topology().vault()) {
                                 return;
                             }
@@ -98,7 +100,7 @@ public final class ShortTimers implements AutoCloseable {
                 new MachineFile(SERVICE + "/run", "#!/bin/sh\nexec nginx -p \"$PWD\" -e errors -c nginx.conf\n", 0700));
     }
 
-    private MachineFile settings() {
+    private MachineFile settings(NodeSpec client) {
         Topology topology = cluster.topology();
         String settings = """
                 %s
@@ -116,7 +118,13 @@ public final class ShortTimers implements AutoCloseable {
                                 ? "use_client_consul_token = true"
                                 : "",
                         "{\nbackoff = \"250ms\"\nmax_backoff = \"250ms\"\n}");
-        return new MachineFile(SETTINGS, settings, 0600);
+        // A later block template replaces an earlier one as a whole.
+        return new MachineFile(
+                SETTINGS,
+                topology.like()
+                        .map(own -> own.settings(Agent.NOMAD, client).blockWith("client.template", settings))
+                        .orElse(settings),
+                0600);
     }
 
     /** The number of reads by a client's templates that Vault has not answered. */
@@ -130,7 +138,7 @@ public final class ShortTimers implements AutoCloseable {
     private void restartAfter(Consumer<Machine> change) {
         Parallel.forEach(cluster.topology().nomadClients(), client -> {
             change.accept(cluster.machine(client));
-            cluster.machine(client).services().restart(Service.NOMAD);
+            new ClientAgent(cluster, client).restartWithoutLeaving();
         });
         cluster.readiness().recover(Polling.READY_AGAIN);
     }

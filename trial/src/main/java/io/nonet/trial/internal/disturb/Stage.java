@@ -7,6 +7,7 @@ import io.nonet.trial.internal.jobs.Waits;
 import io.nonet.trial.internal.observe.CheckRuns;
 import io.nonet.trial.internal.round.Limits;
 import java.util.Deque;
+import java.util.Queue;
 import java.util.Random;
 
 /** What a disturbance works with in one round. */
@@ -28,8 +29,11 @@ public final class Stage {
 
     private final Deque<Runnable> toUndo;
 
-    /** @param toUndo gets what must be undone after the verdict, the last change first */
-    public Stage(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo) {
+    /**
+     * @param toUndo gets what must be undone after the verdict, the last change first
+     * @param help gets what Nonet must do for the cluster once the jobs' recovery is measured
+     */
+    public Stage(Setup setup, CheckRuns check, Random random, Deque<Runnable> toUndo, Queue<Runnable> help) {
         this.setup = setup;
         this.cluster = setup.cluster();
         this.begin = cluster.timeline().nanos();
@@ -39,7 +43,7 @@ public final class Stage {
         this.limits = setup.limits();
         this.victims = new Victims(setup, random);
         this.notes = new RoundNotes(check);
-        this.faults = new FaultSteps(setup, check, notes);
+        this.faults = new FaultSteps(setup, check, notes, help);
         this.comeback = new Comeback(setup, notes, begin);
         this.toUndo = toUndo;
     }

@@ -43,6 +43,6 @@ final class JobFiles {
                         own.standIns(),
                         own.vault(),
                         own.mesh()));
-        return new AdaptedJob(file, job.spec(), job.substitutes(), job.unset());
+        return new AdaptedJob(file, job.spec(), job.substitutes(), job.unset(), job.model(), job.written());
     }
 }

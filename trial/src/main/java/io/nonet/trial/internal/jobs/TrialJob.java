@@ -7,10 +7,12 @@ import io.nonet.client.nomad.JobSpec;
 import io.nonet.client.nomad.Nodes;
 import io.nonet.client.nomad.PlacementFailure;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.jobs.internal.health.Uptime;
 import io.nonet.jobs.internal.model.JobModel;
 import io.nonet.jobs.internal.placement.ClientProperties;
 import io.nonet.jobs.internal.placement.Placement;
+import io.nonet.observe.internal.Help;
 import io.nonet.scenarios.workload.AllocationHealth;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobNeeds;
@@ -21,6 +23,7 @@ import io.nonet.scenarios.workload.Substitutes;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
+import io.nonet.trial.internal.round.ClientTimes;
 import io.nonet.trial.internal.round.Group;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Requests;
@@ -60,7 +63,7 @@ public final class TrialJob {
 
     final Uptime uptime;
 
-    TrialJob(Cluster cluster, JobFile file, PlannedJob planned) {
+    TrialJob(Cluster cluster, ClusterTimers timers, JobFile file, PlannedJob planned) {
         this.file = file.name();
         this.substitutes = planned.substitutes();
         this.dispatch = file.needs().dispatch();
@@ -76,6 +79,7 @@ public final class TrialJob {
                         planned.counts().getOrDefault(group.name(), 0),
                         Placement.scheduler(cluster.topology())))
                 .filter(group -> group.count() > 0)
+                .map(group -> group.on(times(cluster, timers, group)))
                 .toList();
     }
 
@@ -90,6 +94,14 @@ public final class TrialJob {
         this.uptime = job.uptime;
         this.startLimit = job.startLimit;
         this.groups = job.groups.stream().map(group -> group.in(launch.id())).toList();
+    }
+
+    private static ClientTimes times(Cluster cluster, ClusterTimers timers, Group group) {
+        List<NodeSpec> own = ClientProperties.allowing(cluster.topology(), group.block());
+        AgentTimers clients = own.isEmpty() || own.equals(cluster.topology().nomadClients())
+                ? timers.clients()
+                : cluster.nomadSystem().timers(own);
+        return new ClientTimes(clients.maxKillTimeout(), timers.servers().heartbeatInterval());
     }
 
     /** That in its file. */
@@ -315,10 +327,13 @@ public final class TrialJob {
             new Waits(running.cluster().timeline())
                     .forCluster(
                             Phrases.name(instance) + " has ended",
-                            group.shutdownDelay().plus(Waits.RECOVERY),
+                            group.shutdownDelay().plus(group.killTimeout()).plus(Waits.RECOVERY),
                             Waits.that(() ->
                                     allocations.read(instance.id()).stream().allMatch(Allocation::isEnded)));
-            running.nomad().jobs().evaluate(running.id());
+            Help.give(
+                    running.cluster().timeline(),
+                    "have Nomad replace the instance of job " + id() + " that Nonet has stopped",
+                    () -> running.nomad().jobs().evaluate(running.id()));
         }
     }
 

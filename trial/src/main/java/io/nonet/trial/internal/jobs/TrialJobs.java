@@ -48,6 +48,8 @@ public final class TrialJobs {
     /** In the order of their files, each in the version that runs or is being rolled out. */
     public final List<TrialJob> all;
 
+    public final ClusterTimers timers;
+
     private final List<TrialJob> current;
     /** The other version of each; none if the jobs have only one. */
     private volatile List<TrialJob> others = List.of();
@@ -58,7 +60,8 @@ public final class TrialJobs {
     private final Story story;
     private final Waits waits;
 
-    private TrialJobs(Cluster cluster, List<TrialJob> all) {
+    private TrialJobs(Cluster cluster, ClusterTimers timers, List<TrialJob> all) {
+        this.timers = timers;
         this.cluster = cluster;
         this.story = new Story(cluster.timeline());
         this.waits = new Waits(cluster.timeline());
@@ -73,22 +76,31 @@ public final class TrialJobs {
      */
     public static TrialJobs plan(Cluster cluster, List<AdaptedJob> jobs) {
         Story story = new Story(cluster.timeline());
+        ClusterTimers timers = ClusterTimers.of(cluster);
         Map<String, TrialJob> byId = new LinkedHashMap<>();
         for (AdaptedJob job : JobFiles.configuringClientsOnce(jobs)) {
             JobFile file = job.file();
             PlannedJob planned =
                     story.step("plan job file " + file.name(), () -> PlannedJob.planWork(cluster, job, jobs));
-            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, file, planned));
+            TrialJob other = byId.put(planned.spec().id(), new TrialJob(cluster, timers, file, planned));
             if (other != null) {
                 throw new JobFileException(
                         file.name() + ": job " + other.id() + " is also in " + other.file + "; give only one of them");
             }
         }
-        return new TrialJobs(cluster, List.copyOf(byId.values()));
+        return new TrialJobs(cluster, timers, List.copyOf(byId.values()));
     }
 
     public List<Group> groups() {
         return all.stream().flatMap(job -> job.groups.stream()).toList();
+    }
+
+    /** The longest time that one of their tasks may take to stop. */
+    public Duration killTimeout() {
+        return groups().stream()
+                .map(Group::killTimeout)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     /** Whether a task that runs has been restarted as often as its file allows. */
@@ -119,7 +131,7 @@ public final class TrialJobs {
 
     /** These jobs, which {@link #switchVersions} turns into the next ones, of the same ids in the same order. */
     public TrialJobs followedBy(TrialJobs next) {
-        TrialJobs both = new TrialJobs(cluster, all);
+        TrialJobs both = new TrialJobs(cluster, timers, all);
         both.others = List.copyOf(next.all);
         return both;
     }
@@ -241,7 +253,7 @@ public final class TrialJobs {
         }
         return watches.isEmpty()
                 ? Optional.empty()
-                : new TrialJobs(cluster, List.copyOf(watches.keySet())).awaitDeployed(watches, probes);
+                : new TrialJobs(cluster, timers, List.copyOf(watches.keySet())).awaitDeployed(watches, probes);
     }
 
     private StartWatch watch(TrialJob job) {
@@ -424,13 +436,17 @@ public final class TrialJobs {
     /** The same for any jobs that were submitted. */
     public static void remove(Cluster cluster, List<RunningJob> jobs) {
         jobs.forEach(job -> job.nomad().jobs().stop(job.id(), true));
-        new Waits(cluster.timeline()).forCluster("nothing is left of the jobs", Waits.RECOVERY, Waits.that(() -> {
-            cluster.nomad().collectGarbage();
-            List<Allocation> left =
-                    jobs.stream().flatMap(job -> job.allocations().stream()).toList();
-            new Workarounds(cluster.topology(), cluster.nomad()).stopSkippedGroups(left);
-            return left.isEmpty();
-        }));
+        Duration toStop =
+                cluster.nomadSystem().timers(cluster.topology().nomadClients()).maxKillTimeout();
+        new Waits(cluster.timeline())
+                .forCluster("nothing is left of the jobs", Waits.RECOVERY.plus(toStop), Waits.that(() -> {
+                    cluster.nomad().collectGarbage();
+                    List<Allocation> left = jobs.stream()
+                            .flatMap(job -> job.allocations().stream())
+                            .toList();
+                    new Workarounds(cluster.topology(), cluster.nomad()).stopSkippedGroups(left);
+                    return left.isEmpty();
+                }));
     }
 
     /** Ends a wait that is hopeless. */

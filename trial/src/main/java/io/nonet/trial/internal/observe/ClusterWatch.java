@@ -6,6 +6,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.Cluster;
 import io.nonet.jobs.internal.relay.Relay;
 import io.nonet.junit.Story;
+import io.nonet.trial.internal.jobs.ClusterTimers;
 import io.nonet.trial.internal.round.Phrases;
 import io.nonet.trial.internal.round.Trouble;
 import io.nonet.trial.internal.round.Troubles;
@@ -30,15 +31,11 @@ public final class ClusterWatch implements AutoCloseable {
     /** Until the next ping to a machine is sent, and is late. */
     private static final Duration TO_NOTICE_A_STALL = Duration.ofSeconds(1);
 
-    /** How long a client may have been silent when Consul reports it, or Nomad, whose heartbeats come at most 20 s apart and 10 s late. */
-    private static final Duration TO_CONSULS_REPORT = Duration.ofSeconds(10);
-
-    private static final Duration TO_NOMADS_REPORT = Duration.ofSeconds(30);
-
     /** All that watch now. They share Nonet's process, so only the first measures that. */
     private static final Queue<ClusterWatch> OPEN = new ConcurrentLinkedQueue<>();
 
     private final Cluster cluster;
+    private final ClusterTimers timers;
     private final HostLoad ofNonet = HostLoad.ofNonet();
     private final Predicate<String> isDisturbed;
     private final Set<String> readyClients;
@@ -58,11 +55,13 @@ public final class ClusterWatch implements AutoCloseable {
      */
     public ClusterWatch(
             Cluster cluster,
+            ClusterTimers timers,
             Predicate<String> isDisturbed,
             Supplier<Optional<Relay.Work>> control,
             LongSupplier relayFailures) {
         HostLoad ofCluster = HostLoad.ofCluster();
         this.cluster = cluster;
+        this.timers = timers;
         this.isDisturbed = isDisturbed;
         this.readyClients = cluster.nomad().nodes().list().stream()
                 .filter(NodeStub::isReady)
@@ -120,7 +119,9 @@ public final class ClusterWatch implements AutoCloseable {
                     .filter(node -> readyClients.contains(node.id()) && !node.isReady())
                     .filter(node -> !isDisturbed.test(node.name()))
                     .forEach(node -> saw(
-                            "Nomad gave up " + node.name() + ", which Nonet did not disturb", TO_NOMADS_REPORT, true));
+                            "Nomad gave up " + node.name() + ", which Nonet did not disturb",
+                            timers.servers().clientGivenUp(),
+                            true));
             if (!cluster.topology().hasConsul()) {
                 return;
             }
@@ -130,7 +131,7 @@ public final class ClusterWatch implements AutoCloseable {
                     .filter(check -> !isDisturbed.test(check.node()))
                     .forEach(check -> saw(
                             "Consul reported " + check.node() + " as failed, which Nonet did not disturb",
-                            TO_CONSULS_REPORT,
+                            timers.consulsReport(),
                             false));
         } catch (ClientException e) {
             boolean isExpected = cluster.systems().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
 import io.nonet.scenarios.workload.Polling;
 import io.nonet.topology.NodeSpec;
@@ -13,10 +14,8 @@ import java.util.stream.Collectors;
 
 /** Tells whether Nomad's leader has heard from clients. A leader that has not waits minutes before it gives one up. */
 public final class Heartbeats {
-    /** The longest time between two heartbeats of a client: 2 × {@code min_heartbeat_ttl}. */
-    private static final Duration NEXT_HEARTBEAT = Duration.ofSeconds(2 * 10);
-
     private final Cluster cluster;
+    private final AgentTimers timers;
     private final Story story;
     private long term;
     /** When the leader of this term was first seen, on the timeline. */
@@ -26,6 +25,7 @@ public final class Heartbeats {
     public Heartbeats(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
+        this.timers = cluster.nomadSystem().timers();
         remember(awaitTerm());
     }
 
@@ -33,7 +33,7 @@ public final class Heartbeats {
     public void await(List<NodeSpec> clients) {
         String names = clients.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
         story.premise("Nomad's leader received a heartbeat from " + names, () -> Polling.await(
-                        "a heartbeat from " + names, NEXT_HEARTBEAT.plus(Polling.SOON))
+                        "a heartbeat from " + names, timers.heartbeatInterval().plus(Polling.SOON))
                 .untilAsserted(() -> {
                     Duration sinceTermSeen = cluster.timeline().since(termSeenAt);
                     assertThat(clients).allSatisfy(client -> assertThat(sinceHeartbeat(client))
@@ -51,7 +51,9 @@ public final class Heartbeats {
 
     /** The current term, once all servers agree on a leader. */
     public long awaitTerm() {
-        return Polling.await("a leader that all Nomad servers agree on", Polling.SOON)
+        return Polling.await(
+                        "a leader that all Nomad servers agree on",
+                        timers.election().plus(Polling.SOON))
                 .until(this::readTerm, any -> true);
     }
 

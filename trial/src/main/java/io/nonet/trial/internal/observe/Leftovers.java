@@ -22,10 +22,11 @@ public final class Leftovers {
     /** What is still left of each job after the time limit. */
     public static Map<TrialJob, List<String>> await(Cluster cluster, TrialJobs jobs, JobWatch watch) {
         Map<TrialJob, List<String>> left = new HashMap<>();
-        new Waits(cluster.timeline()).until("nothing is left of ended allocations", Waits.RECOVERY, () -> {
-            jobs.all.forEach(job -> left.put(job, find(cluster, job, watch)));
-            return left.values().stream().flatMap(List::stream).findFirst();
-        });
+        new Waits(cluster.timeline())
+                .until("nothing is left of ended allocations", Waits.RECOVERY.plus(jobs.killTimeout()), () -> {
+                    jobs.all.forEach(job -> left.put(job, find(cluster, job, watch)));
+                    return left.values().stream().flatMap(List::stream).findFirst();
+                });
         return left;
     }
 

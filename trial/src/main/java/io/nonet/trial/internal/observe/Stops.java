@@ -83,7 +83,8 @@ final class Stops {
                 .step("stop " + Phrases.name(instance) + " to see whether it writes files then", () -> jobs.of(group)
                         .replace(group, instance));
         new Waits(cluster.timeline())
-                .until("it has stopped", Waits.RECOVERY, Waits.that(() -> toldToStop(group, instance)
+                .until("it has stopped", Waits.RECOVERY.plus(group.killTimeout()), Waits.that(() -> toldToStop(
+                                group, instance)
                         .isPresent()));
         collect(group, first, last);
     }

@@ -1,5 +1,7 @@
 package io.nonet.trial.internal.round;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.nonet.client.consul.CheckStatus;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.TaskState;
@@ -35,9 +37,14 @@ import java.util.stream.Stream;
  * @param nomad the version of Nomad that schedules it
  */
 public record Group(
-        String job, boolean isSystem, Strategy jobUpdate, GroupBlock block, int count, String nomad, boolean isBatch) {
-    /** Default of the clients' {@code max_kill_timeout}. */
-    public static final Duration MAX_KILL_TIMEOUT = Duration.ofSeconds(30);
+        String job,
+        boolean isSystem,
+        Strategy jobUpdate,
+        GroupBlock block,
+        int count,
+        String nomad,
+        boolean isBatch,
+        ClientTimes clients) {
 
     private static final Pattern NAMES_CONSUL = Pattern.compile("(?i)consul|\\b(850[0-3]|8600)\\b");
 
@@ -46,8 +53,14 @@ public record Group(
     /** Default of the block {@code update}. */
     private static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
+    public Group {
+        // Rounds of earlier releases lack it.
+        clients = requireNonNullElse(clients, ClientTimes.DEFAULT);
+    }
+
     public static Group of(JobModel job, GroupBlock block, int count, String nomad) {
-        return new Group(job.id(), job.isEverywhere(), job.update(), block, count, nomad, job.isBatch());
+        return new Group(
+                job.id(), job.isEverywhere(), job.update(), block, count, nomad, job.isBatch(), ClientTimes.DEFAULT);
     }
 
     /** Those that these jobs would have in a cluster, before Nomad has planned them. */
@@ -68,7 +81,12 @@ public record Group(
 
     /** The same group in a job that Nomad has launched from its own. */
     public Group in(String launch) {
-        return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch);
+        return new Group(launch, isSystem, jobUpdate, block, count, nomad, isBatch, clients);
+    }
+
+    /** The same group on clients with these settings. */
+    public Group on(ClientTimes times) {
+        return new Group(job, isSystem, jobUpdate, block, count, nomad, isBatch, times);
     }
 
     public String name() {
@@ -157,11 +175,40 @@ public record Group(
 
     /** How long Nomad lets a task take to stop. */
     public Duration killTimeout(String task) {
+        return Collections.min(List.of(askedKillTimeout(task), clients.maxKillTimeout()));
+    }
+
+    /** The longest of its tasks. */
+    public Duration killTimeout() {
         return block.tasks().stream()
-                .filter(own -> own.name().equals(task) && !own.killTimeout().isZero())
-                .map(own -> Collections.min(List.of(own.killTimeout(), MAX_KILL_TIMEOUT)))
-                .findFirst()
+                .map(task -> killTimeout(task.name()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    private Duration askedKillTimeout(String task) {
+        return task(task)
+                .map(TaskBlock::killTimeout)
+                .filter(time -> !time.isZero())
                 .orElse(USUAL_KILL_TIMEOUT);
+    }
+
+    /** That time with the setting that decides it, such as {@code its kill_timeout of 5.0 s}. */
+    public String killTimeoutInWords(String task) {
+        return (killTimeout(task).equals(askedKillTimeout(task))
+                        ? "its kill_timeout of "
+                        : "the clients' max_kill_timeout of ")
+                + Phrases.seconds(killTimeout(task));
+    }
+
+    /** The line that gives a task all the time to stop that its clients grant; empty if it has that. */
+    public Optional<String> longerKillTimeout(String task) {
+        long granted = clients.maxKillTimeout().toSeconds();
+        // Nomad refuses one that is longer than the deadline.
+        long seconds = Math.min(granted, Math.max(30, deploymentDeadline().toSeconds()));
+        return killTimeout(task).toSeconds() < seconds
+                ? Optional.of("kill_timeout = \"" + seconds + "s\"")
+                : Optional.empty();
     }
 
     /** Whether Nomad can follow the health of its new instances. */
@@ -291,8 +338,9 @@ public record Group(
         if (!block.disconnect().on(nomad).lostAfter().isZero()) {
             return "let each take a lock: the group asks Nomad to keep the old one.";
         }
-        // With a shorter time a client stops its tasks between two ordinary heartbeats, up to 20 s apart (Nomad 1.6.3).
-        String line = setting + " = \"30s\"";
+        // With a shorter time a client stops its tasks between two ordinary heartbeats (Nomad 1.6.3).
+        String line =
+                setting + " = \"" + clients.heartbeatInterval().plusSeconds(10).toSeconds() + "s\"";
         return "set " + (hasBlock ? "disconnect { " + line + " }" : line) + " in the group, or let each take a lock.";
     }
 

@@ -69,6 +69,9 @@ public sealed interface Sighting {
     /** A task has restarted once more after its job had looked healthy. */
     record Looping(String group, String task) implements Sighting {}
 
+    /** A client has drained itself when its agent was stopped. */
+    record DrainedItself(String client, boolean staysIneligible) implements Sighting {}
+
     /** Nonet has shortened timers of the clients. */
     record Shortened(String words) implements Sighting {}
 

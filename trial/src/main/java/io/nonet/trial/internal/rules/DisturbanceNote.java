@@ -17,6 +17,11 @@ final class DisturbanceNote implements Rule<SightingFacts> {
             report.add(FindingType.PLAN, seen.words());
         } else if (sighting instanceof Sighting.Shortened seen) {
             report.add(FindingType.SHORT_TIMERS, seen.words());
+        } else if (sighting instanceof Sighting.DrainedItself seen) {
+            report.add(
+                    FindingType.DRAIN_ON_SHUTDOWN,
+                    "The restart drained " + seen.client() + ", which has drain_on_shutdown."
+                            + (seen.staysIneligible() ? " It then stayed ineligible." : ""));
         } else if (sighting instanceof Sighting.PromotedByHand) {
             report.add(
                     FindingType.PROMOTED,

@@ -4,7 +4,6 @@ import static io.nonet.observe.internal.FindingType.IGNORED_STOP_SIGNAL;
 import static io.nonet.trial.internal.round.Trait.FREEZES_TASK;
 
 import io.nonet.trial.internal.facts.GroupFacts;
-import io.nonet.trial.internal.round.Phrases;
 
 /** A task did not end on its stop signal. */
 final class IgnoredStopSignal implements Rule<GroupFacts> {
@@ -14,9 +13,9 @@ final class IgnoredStopSignal implements Rule<GroupFacts> {
             return;
         }
         for (String task : facts.killed) {
-            String text = "Task " + task + " of " + facts.group
-                    + " did not end on its stop signal, and was killed after its kill_timeout of "
-                    + Phrases.seconds(facts.group.killTimeout(task)) + ". ";
+            String text =
+                    "Task " + task + " of " + facts.group + " did not end on its stop signal, and was killed after "
+                            + facts.group.killTimeoutInWords(task) + ". ";
             report.add(IGNORED_STOP_SIGNAL, text + why(facts, task));
         }
     }

@@ -6,9 +6,6 @@ import static io.nonet.trial.internal.round.Trait.CHANGES_FILE;
 import io.nonet.jobs.internal.model.EventType;
 import io.nonet.trial.internal.advice.ServiceAdvice;
 import io.nonet.trial.internal.facts.GroupFacts;
-import io.nonet.trial.internal.round.Group;
-import io.nonet.trial.internal.round.Phrases;
-import java.time.Duration;
 
 /** A task was killed while it shut down, and its replacement has crashed. */
 final class KilledInShutdown implements Rule<GroupFacts> {
@@ -24,18 +21,16 @@ final class KilledInShutdown implements Rule<GroupFacts> {
                 .firstFailure()
                 .filter(crash -> crash.is(EventType.EXIT) && facts.killed.contains(crash.task()))
                 .ifPresent(crash -> {
-                    Duration limit = facts.group.killTimeout(crash.task());
-                    String text = "Nomad killed task " + crash.task() + " after its kill_timeout of "
-                            + Phrases.seconds(limit) + ", before it had finished its shutdown.";
+                    String text = "Nomad killed task " + crash.task() + " after "
+                            + facts.group.killTimeoutInWords(crash.task()) + ", before it had finished its shutdown.";
                     report.add(KILLED_IN_SHUTDOWN, facts.tasks.origin(crash), text);
-                    if (limit.compareTo(Group.MAX_KILL_TIMEOUT) < 0) {
-                        String lines = ServiceAdvice.inTask(crash.task(), "kill_timeout = \"30s\"");
-                        report.advise(
-                                facts.group,
-                                "kill_timeout",
-                                "Let the task finish its shutdown. That does not help after a crash.",
-                                lines);
-                    }
+                    facts.group
+                            .longerKillTimeout(crash.task())
+                            .ifPresent(line -> report.advise(
+                                    facts.group,
+                                    "kill_timeout",
+                                    "Let the task finish its shutdown. That does not help after a crash.",
+                                    ServiceAdvice.inTask(crash.task(), line)));
                 });
     }
 }

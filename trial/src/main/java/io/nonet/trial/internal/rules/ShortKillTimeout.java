@@ -13,8 +13,8 @@ final class ShortKillTimeout implements Rule.OfSettings<Symptoms> {
             String why = "Give the task more time to shut down. Nomad killed it too early, and requests failed.";
             symptoms.killed()
                     .flatMap(group::task)
-                    .filter(task -> task.killTimeout().compareTo(Group.MAX_KILL_TIMEOUT) < 0)
-                    .map(task -> ServiceAdvice.inTask(task.name(), "kill_timeout = \"30s\""))
+                    .flatMap(task ->
+                            group.longerKillTimeout(task.name()).map(line -> ServiceAdvice.inTask(task.name(), line)))
                     .ifPresent(lines -> report.advise(group, "kill_timeout", why, lines));
         }
     }

@@ -9,6 +9,7 @@ import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFileException;
 import io.nonet.scenarios.workload.Substitutes;
@@ -86,6 +87,10 @@ final class ClusterTrial {
             // A service may repeat a body in its answer, which the run records.
             cluster.timeline().keepSecret(SecretValues.toHide(request.bodies()));
             ParsedJobs parsed = parser.apply(cluster);
+            Optional<TrialResult> refused = parsed.refusedBy(cluster.topology());
+            if (refused.isPresent()) {
+                return Optional.of(new Ending(Verdict.FAILED, refused.get().reason(), FindingType.CANNOT_RUN));
+            }
             parsed.jobs().forEach(job -> job.requireArtifactsUsed(parsed.jobs()));
             List<AdaptedJob> old = OldVersions.of(parsed.jobs(), parsed.old()).stream()
                     .filter(job -> !job.model().isBatch())

@@ -73,7 +73,7 @@ final class JobStart implements AutoCloseable {
     /** Empty once all jobs are healthy. */
     static Optional<Failure> run(Cluster cluster, TrialJobs jobs, List<ServiceProbe> probes) {
         try (JobStart start = new JobStart(cluster, jobs);
-                ClusterWatch watch = new ClusterWatch(cluster, node -> false, start::work, () -> 0)) {
+                ClusterWatch watch = new ClusterWatch(cluster, jobs.timers, node -> false, start::work, () -> 0)) {
             return jobs.start(probes).map(problem -> start.explain(problem, watch.troubles()));
         }
     }

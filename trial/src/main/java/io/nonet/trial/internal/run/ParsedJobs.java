@@ -2,11 +2,19 @@ package io.nonet.trial.internal.run;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.junit.Story;
+import io.nonet.observe.Observation.JobTried.Finding;
+import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.FindingType;
+import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.scenarios.workload.AdaptedJob;
 import io.nonet.scenarios.workload.JobFile;
 import io.nonet.scenarios.workload.JobFileException;
+import io.nonet.scenarios.workload.Substitutes;
+import io.nonet.topology.Topology;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +66,20 @@ public record ParsedJobs(List<AdaptedJob> jobs, List<AdaptedJob> old) {
 
     public List<AdaptedJob> running(boolean onlyStarts) {
         return running(jobs, onlyStarts);
+    }
+
+    /** The end of a trial whose jobs the user's own agents would refuse, with a finding for each refusal; empty if they would not. */
+    public Optional<TrialResult> refusedBy(Topology topology) {
+        List<Finding> findings = jobs.stream()
+                .flatMap(job -> job.refusals(topology).stream()
+                        .map(refusal ->
+                                FindingType.CANNOT_RUN.finding(job.file().name() + ": " + refusal)))
+                .toList();
+        if (findings.isEmpty()) {
+            return Optional.empty();
+        }
+        String reason = findings.stream().map(Finding::text).collect(Collectors.joining("\n"));
+        return Optional.of(new TrialResult(Verdict.FAILED, reason, List.of(), List.of(), Substitutes.NONE, findings));
     }
 
     public List<AdaptedJob> ofAllVersions() {

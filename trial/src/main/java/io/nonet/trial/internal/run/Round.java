@@ -46,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -66,6 +67,7 @@ final class Round {
     private final Map<Group, List<DiskRecord.Change>> diskChanges = new HashMap<>();
     private final Map<TrialJob, Duration> backAfter = new HashMap<>();
     private final Deque<Runnable> toUndo = new ArrayDeque<>();
+    private final Queue<Runnable> help = new ArrayDeque<>();
     private Optional<String> unhealthy = Optional.empty();
 
     Round(Setup setup, List<Disturbance> disturbances, Disturber disturber, Random random) {
@@ -125,10 +127,10 @@ final class Round {
         List<Allocation> before = jobs.running();
         // Without power, the relay of droplets is off, too.
         LongSupplier relayFailures = impact.has(Trait.CUTS_ALL_POWER) ? () -> 0 : setup.clients()::relayFailures;
-        Stage stage = new Stage(setup, check, random, toUndo);
+        Stage stage = new Stage(setup, check, random, toUndo, help);
         try (check;
                 ClusterWatch clusterWatch = new ClusterWatch(
-                        cluster, setup.disturbed()::contains, setup.clients()::control, relayFailures);
+                        cluster, jobs.timers, setup.disturbed()::contains, setup.clients()::control, relayFailures);
                 JobWatch watch = new JobWatch(cluster, jobs);
                 LaunchWatch launches = new LaunchWatch(jobs)) {
             disturb(stage, watch, disks);
@@ -194,6 +196,7 @@ final class Round {
                 // The next hit may heal what the last has broken, such as a replica that no longer copies.
                 setup.clients().compareCopies();
                 check.awaitPass(setup.limits().acceptableOutage());
+                help();
             }
             long start = now();
             disturber.run(stage);
@@ -201,6 +204,9 @@ final class Round {
             long calmSince =
                     impact.stopsInstances() || stage.faults.healedAt() > start ? stage.faults.healedAt() : now();
             unhealthy = stage.comeback.awaitBack(() -> Math.max(calmSince, watch.lastChange()));
+            if (unhealthy.isPresent() || !stage.notes.failing().isEmpty()) {
+                stage.faults.requireHealed();
+            }
             check.awaitRun();
             // While an indirect fault lasts, healthy instances may look unhealthy: count from its end.
             boolean countsFromEnd = impact.kind() == Kind.INDIRECT || impact.kind() == Kind.OUTAGE;
@@ -275,6 +281,13 @@ final class Round {
 
     private DiskRecord disks(Group group) {
         return setup.disks().record(group, diskChanges.getOrDefault(group, List.of()));
+    }
+
+    /** Does for the cluster what it has not done by itself. Call it only once a hit is measured. Safe to repeat. */
+    void help() {
+        while (!help.isEmpty()) {
+            help.remove().run();
+        }
     }
 
     /** Whether the disturbance has changed values that {@link #undo} has not restored yet. */

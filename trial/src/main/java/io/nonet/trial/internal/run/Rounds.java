@@ -246,7 +246,7 @@ final class Rounds {
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */
     private Optional<Round> prepare(List<Disturbance> disturbances, Consumer<Ending> inVain) {
         String label = Round.label(disturbances);
-        Round round = round(disturbances, Disturber.of(disturbances));
+        Round round = round(disturbances, Disturber.of(disturbances).on(setup));
         try {
             story.step("prepare the jobs for " + label, () -> {
                 // A check_restart takes an attempt, and what an earlier round has left of those must not decide.
@@ -312,6 +312,8 @@ final class Rounds {
                 log.addBrokenOff(jobs, round.disturbances, ending, violations);
             }
             return Optional.empty();
+        } finally {
+            areBack &= CleanUp.run(story, "help the cluster to get ready", round::help);
         }
     }
 

@@ -1,0 +1,48 @@
+package io.nonet.jobs.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.nonet.client.ClientException;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Service;
+import io.nonet.cluster.ServiceControl;
+import io.nonet.topology.NodeSpec;
+
+/** What stopping the Nomad agent of a client does, by the agent's own report. */
+public record ClientAgent(Cluster cluster, NodeSpec client) {
+    public boolean drainsAtStop() {
+        JsonNode settings = settings();
+        return leaves(settings) && settings.at("/Client/Drain").isObject();
+    }
+
+    /** Whether that drain lets system jobs run on. */
+    public boolean sparesSystemJobs() {
+        return settings().at("/Client/Drain/IgnoreSystemJobs").asBoolean();
+    }
+
+    /** Restarts it for Nonet's own ends. An agent that would leave is killed, so that its tasks stay and it remains eligible. */
+    public void restartWithoutLeaving() {
+        ServiceControl services = cluster.machine(client).services();
+        if (leaves(settings())) {
+            services.killAndKeepDown(Service.NOMAD);
+            services.start(Service.NOMAD);
+        } else {
+            services.restart(Service.NOMAD);
+        }
+    }
+
+    /** On a cluster like the user's the service is stopped with SIGINT, as by the vendor's unit. */
+    private boolean leaves(JsonNode settings) {
+        return settings.path(cluster.topology().like().isPresent() ? "LeaveOnInt" : "LeaveOnTerm")
+                .asBoolean();
+    }
+
+    /** An agent that does not answer counts as one with the defaults. */
+    private JsonNode settings() {
+        try {
+            return cluster.nomad(client).agent().configuration();
+        } catch (ClientException e) {
+            return MissingNode.getInstance();
+        }
+    }
+}

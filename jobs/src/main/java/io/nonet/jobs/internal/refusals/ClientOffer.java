@@ -1,0 +1,183 @@
+package io.nonet.jobs.internal.refusals;
+
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.jobs.internal.model.PlacementRules;
+import io.nonet.jobs.internal.model.PortBlock;
+import io.nonet.jobs.internal.model.ProxyBlock;
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.internal.placement.Constraint;
+import io.nonet.jobs.internal.placement.GroupClaim;
+import io.nonet.topology.Agent;
+import io.nonet.topology.Driver;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What a client's files offer the scheduler: {@code scheduler/feasible.go} of Nomad 1.6.3. */
+public final class ClientOffer {
+    /** The attributes that a client has only with a setting. */
+    private static final Map<String, String> SWITCHED = Map.of(
+            "attr.driver.docker.volumes.enabled", TaskRules.VOLUMES,
+            "attr.driver.docker.privileged.enabled", TaskRules.PRIVILEGED);
+
+    private static final Pattern PORT_RANGE = Pattern.compile("(\\d{1,5})(?:\\s*-\\s*(\\d{1,5}))?");
+
+    private final Topology topology;
+    private final NodeSpec client;
+    private final AgentSettings settings;
+
+    ClientOffer(Topology topology, NodeSpec client) {
+        this.topology = topology;
+        this.client = client;
+        this.settings = AgentSettings.of(topology, client, Agent.NOMAD);
+    }
+
+    /** Whether agents' files decide a property. Others, such as the host's name, belong to the machine. */
+    public static boolean isInFiles(String property) {
+        return SWITCHED.containsKey(property)
+                || driverOf(property).isPresent()
+                || !(ClientProperties.needsMeta(property) || property.matches("meta\\.(connect|stand-in)\\..*"));
+    }
+
+    /** Whether all clients let containers mount what is outside of their allocation. */
+    public static boolean allowVolumes(Topology topology) {
+        return topology.nomadClients().stream().allMatch(client -> AgentSettings.of(topology, client, Agent.NOMAD)
+                .isOn(TaskRules.VOLUMES, false));
+    }
+
+    private static Optional<Driver> driverOf(String property) {
+        return Stream.of(Driver.values())
+                .filter(driver -> property.equals("attr.driver." + driver.label()))
+                .findFirst();
+    }
+
+    /** Why Nomad places no instance of a group here. */
+    List<Objection> objections(JobModel job, GroupBlock group, Set<String> addedVolumes) {
+        List<Objection> found = new ArrayList<>();
+        BiConsumer<Origin, Optional<String>> add =
+                (block, words) -> words.ifPresent(text -> found.add(new Objection(block, text)));
+        for (Constraint constraint : Constraint.onClients(group)) {
+            Origin block = group.placement().constraints().stream()
+                    .filter(rule -> Constraint.of(rule).equals(constraint))
+                    .map(PlacementRules.Rule::origin)
+                    .findFirst()
+                    .orElse(job.origin());
+            add.accept(block, against(constraint).map(("the job asks for " + constraint + ", and ")::concat));
+        }
+        group.tasks().forEach(task -> add.accept(task.origin(), againstDriver(task.name(), task.driver())));
+        group.proxies().stream()
+                .filter(ProxyBlock::runsInDocker)
+                .forEach(proxy -> add.accept(proxy.origin(), againstDriver(proxy.taskName(), "docker")));
+        for (GroupBlock.Volume volume : group.volumes()) {
+            if (!volume.isCsi() && !addedVolumes.containsAll(group.namesOf(volume))) {
+                add.accept(volume.origin(), against(group, volume));
+            }
+        }
+        new GroupClaim(job, group).ports().forEach(port -> add.accept(port.origin(), against(port)));
+        return found;
+    }
+
+    private Optional<String> against(Constraint constraint) {
+        String property = constraint.property().orElseThrow();
+        if (!isInFiles(property)) {
+            return Optional.empty();
+        }
+        Optional<Driver> driver = driverOf(property);
+        if (driver.isPresent()) {
+            boolean isOn = topology.drivers(client).contains(driver.get());
+            return constraint.holds(isOn ? Optional.of("1") : Optional.empty())
+                    ? Optional.empty()
+                    : Optional.of(
+                            isOn
+                                    ? "they have that driver"
+                                    : "that driver " + whyOff(driver.get().label()));
+        }
+        String key =
+                switch (property) {
+                    case ClientProperties.DATACENTER -> "datacenter";
+                    case ClientProperties.CLASS -> "client.node_class";
+                    case ClientProperties.POOL -> "client.node_pool";
+                    default -> SWITCHED.getOrDefault(property, "client." + property);
+                };
+        Optional<String> value = settings.text(key).or(() -> ClientProperties.usual(property));
+        Optional<String> announced = value;
+        if (SWITCHED.containsKey(property)) {
+            announced = value.filter("true"::equals);
+        } else if (property.equals(ClientProperties.CLASS)) {
+            announced = Optional.of(value.orElse(""));
+        }
+        return constraint.holds(announced)
+                ? Optional.empty()
+                : Optional.of("their " + key + " is " + value.orElse("not set"));
+    }
+
+    /** Whether a machine has any other driver than Nonet's own is not in its files. */
+    private Optional<String> againstDriver(String task, String driver) {
+        boolean isOff = Stream.of(Driver.values())
+                .anyMatch(known -> known.label().equals(driver)
+                        && !topology.drivers(client).contains(known));
+        return isOff
+                ? Optional.of("task " + task + " has the driver " + driver + ", which " + whyOff(driver))
+                : Optional.empty();
+    }
+
+    private static String whyOff(String driver) {
+        return driver.equals("raw_exec")
+                ? "needs plugin.raw_exec.config.enabled = true"
+                : "driver.allowlist or driver.denylist in client.options turns off";
+    }
+
+    /** With {@code per_alloc} a client needs the volume of any one instance. */
+    private Optional<String> against(GroupBlock group, GroupBlock.Volume volume) {
+        List<String> keys = group.namesOf(volume).stream()
+                .map("client.host_volume."::concat)
+                .toList();
+        List<String> offered = keys.stream()
+                .filter(key -> settings.text(key + ".path").isPresent())
+                .toList();
+        if (offered.isEmpty()) {
+            return Optional.of("group " + group.name() + " mounts the host volume " + volume.source()
+                    + ", and they have no " + keys.get(0));
+        }
+        return !volume.isReadOnly() && offered.stream().allMatch(key -> settings.isOn(key + ".read_only", false))
+                ? Optional.of("group " + group.name() + " writes to the host volume " + volume.source() + ", and their "
+                        + offered.get(0) + ".read_only is true")
+                : Optional.empty();
+    }
+
+    private Optional<String> against(PortBlock port) {
+        String network = "client.host_network." + port.hostNetwork();
+        if (port.namesHostNetwork()
+                && Stream.of(".cidr", ".interface")
+                        .allMatch(key -> settings.text(network + key).isEmpty())) {
+            return Optional.of("port " + port.label() + " is on the host network " + port.hostNetwork()
+                    + ", and they have no " + network);
+        }
+        // Without the ports that Nonet reserves for itself.
+        AgentSettings own = topology.like().orElseThrow().settings(Agent.NOMAD, client);
+        return Stream.of("client.reserved.reserved_ports", network + ".reserved_ports")
+                .filter(key ->
+                        port.isStatic() && isAmong(port.number(), own.text(key).orElse("")))
+                .findFirst()
+                .map(key -> "port " + port.label() + " has the static number " + port.number() + ", which is in their "
+                        + key);
+    }
+
+    private static boolean isAmong(int port, String ranges) {
+        return PORT_RANGE
+                .matcher(ranges)
+                .results()
+                .anyMatch(range -> Integer.parseInt(range.group(1)) <= port
+                        && port <= Integer.parseInt(range.group(range.group(2) == null ? 1 : 2)));
+    }
+}

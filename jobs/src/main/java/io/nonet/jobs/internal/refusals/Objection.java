@@ -1,0 +1,16 @@
+package io.nonet.jobs.internal.refusals;
+
+import io.nonet.jobs.internal.model.Origin;
+import io.nonet.observe.VisibleText;
+
+/**
+ * What an agent has against a block of a job.
+ *
+ * @param words what the block asks for, and the agent's setting that decides it
+ */
+record Objection(Origin block, String words) {
+    /** @param who such as {@code your clients} */
+    String by(String who) {
+        return block.locate(who + " would refuse this: " + VisibleText.of(words));
+    }
+}

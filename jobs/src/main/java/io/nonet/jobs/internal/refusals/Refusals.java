@@ -1,0 +1,152 @@
+package io.nonet.jobs.internal.refusals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.nomad.JobSpec;
+import io.nonet.jobs.internal.model.GroupBlock;
+import io.nonet.jobs.internal.model.JobModel;
+import io.nonet.jobs.internal.model.ServiceBlock;
+import io.nonet.jobs.internal.model.TaskBlock;
+import io.nonet.jobs.internal.model.TemplateBlock;
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.internal.AgentSettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds what the agents of a cluster that is like the user's would refuse of a job. It needs no cluster. */
+public final class Refusals {
+    private static final String CLIENTS = "your clients";
+
+    /** {@code JobDefaultMaxPriority} of Nomad. */
+    private static final String HIGHEST_PRIORITY = "100";
+
+    private final Topology topology;
+    private final JsonNode json;
+    private final JobModel job;
+    private final Set<String> addedVolumes;
+
+    /**
+     * For a job as its file has it.
+     *
+     * @param addedVolumes the host volumes that the user gives the clients besides those of their files
+     */
+    public Refusals(Topology topology, JobSpec spec, JobModel job, Set<String> addedVolumes) {
+        this.topology = topology;
+        this.json = spec.json();
+        this.job = job;
+        this.addedVolumes = addedVolumes;
+    }
+
+    /** Each begins with its line, and names the agents' setting. */
+    public List<String> all() {
+        List<String> found = new ArrayList<>();
+        ofServers().forEach(objection -> found.add(objection.by("your servers")));
+        for (GroupBlock group : job.groups()) {
+            if (group.count() > 0) {
+                ofComponents(group).forEach(objection -> found.add(objection.by(CLIENTS)));
+                found.addAll(ofClients(group));
+            }
+        }
+        return found.stream().distinct().toList();
+    }
+
+    /** The clients on which Nomad may place a group, as far as their files tell. */
+    public List<NodeSpec> clientsFor(GroupBlock group) {
+        return topology.nomadClients().stream()
+                .filter(client -> ofPlacement(client, group).isEmpty())
+                .toList();
+    }
+
+    private List<Objection> ofPlacement(NodeSpec client, GroupBlock group) {
+        return new ClientOffer(topology, client).objections(job, group, addedVolumes);
+    }
+
+    private List<Objection> ofServers() {
+        List<Objection> found = new ArrayList<>();
+        // Nomad takes global in a job for the agent's own region.
+        if (!List.of("", "global", topology.region()).contains(job.region())) {
+            found.add(new Objection(
+                    job.origin(),
+                    "the job is for the region " + job.region() + ", and their region is " + topology.region()));
+        }
+        String highest = AgentSettings.of(topology, topology.nomadServers().get(0), Agent.NOMAD)
+                .text("server.job_max_priority")
+                .orElse(HIGHEST_PRIORITY);
+        int priority = json.path("Priority").asInt();
+        if (highest.matches("\\d{1,9}") && priority > Integer.parseInt(highest)) {
+            found.add(new Objection(
+                    job.origin(),
+                    "the job has the priority " + priority + ", and their server.job_max_priority is " + highest));
+        }
+        return found;
+    }
+
+    private List<Objection> ofComponents(GroupBlock group) {
+        List<Objection> found = new ArrayList<>();
+        String noConsul = ", and they have no Consul agent at consul.address";
+        for (ServiceBlock service : group.allServices()) {
+            if (service.isInNomad()) {
+                continue;
+            }
+            if (!topology.hasConsul()) {
+                found.add(new Objection(service.origin(), service + " registers in Consul" + noConsul));
+            } else if (service.usesConnect() && !hasMeshFor(service)) {
+                found.add(
+                        new Objection(
+                                service.origin(),
+                                service
+                                        + " is in the mesh, which needs connect.enabled = true and ports.grpc in Consul's files (or --connect)"));
+            }
+        }
+        for (TaskBlock task : group.tasks()) {
+            if (!topology.vault()) {
+                task.vault()
+                        .ifPresent(vault -> found.add(new Objection(
+                                vault.origin(),
+                                "task " + task.name() + " uses Vault, which needs vault.enabled = true (or --vault)")));
+            }
+            for (TemplateBlock template : task.templates()) {
+                if (template.readsConsul() && !topology.hasConsul()) {
+                    found.add(new Objection(
+                            template.origin(), "a template of task " + task.name() + " reads from Consul" + noConsul));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** A native service needs no port for Envoy, so Consul's default may do. */
+    private boolean hasMeshFor(ServiceBlock service) {
+        return topology.connect()
+                || (service.proxy().isEmpty()
+                        && AgentSettings.of(topology, topology.consulServers().get(0), Agent.CONSUL)
+                                .isOn("connect.enabled", true));
+    }
+
+    /** Those of the clients that suit a group best. The scheduler knows nothing of the rules for tasks, so one client's objection counts. */
+    private List<String> ofClients(GroupBlock group) {
+        TreeMap<Integer, List<NodeSpec>> byObjections = topology.nomadClients().stream()
+                .collect(Collectors.groupingBy(
+                        client -> ofPlacement(client, group).size(), TreeMap::new, Collectors.toList()));
+        Map<Objection, Set<String>> clients = new LinkedHashMap<>();
+        for (NodeSpec client : byObjections.values().stream().findFirst().orElse(List.of())) {
+            List<Objection> own = new ArrayList<>(ofPlacement(client, group));
+            group.tasks().forEach(task -> own.addAll(TaskRules.objections(topology, client, task, json)));
+            own.forEach(objection -> clients.computeIfAbsent(objection, any -> new LinkedHashSet<>())
+                    .add(client.name()));
+        }
+        List<String> found = new ArrayList<>();
+        clients.forEach((objection, names) -> found.add(objection.by(
+                names.size() == topology.nomadClients().size()
+                        ? CLIENTS
+                        : CLIENTS + " like " + names.iterator().next())));
+        return found;
+    }
+}

@@ -1,0 +1,166 @@
+package io.nonet.jobs.internal.refusals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.jobs.internal.placement.ClientProperties;
+import io.nonet.jobs.testing.TestingJob;
+import io.nonet.scenarios.fit.ClusterFit;
+import io.nonet.scenarios.fit.FittedCluster;
+import io.nonet.scenarios.workload.AdaptedJob;
+import io.nonet.scenarios.workload.JobFile;
+import io.nonet.scenarios.workload.JobNeeds;
+import io.nonet.topology.Topology;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RefusalsTest {
+    private static final String SERVER = "server { enabled = true }";
+    private static final String CLIENT = "client { enabled = true }";
+    private static final String BIND =
+            "'Tasks':[{'Name':'t','Driver':'docker','Config':{'image':'a','volumes':['/srv:/srv']}}]";
+    private static final String VOLUMES = "plugin 'docker' { config { volumes { enabled = true } } }";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            raw_exec |                                   |               | raw_exec.config.enabled | plugin 'raw_exec' { config { enabled = true } }
+            docker   | 'volumes':['/srv:/srv']           |               | volumes.enabled         | plugin 'docker' { config { volumes { enabled = true } } }
+            docker   | 'volumes':['../../x:/x']          |               | volumes.enabled         | client { options { 'docker.volumes.enabled' = 'true' } }
+            docker   | 'mount':[{'target':'/x'}]         |               | volumes.enabled         | plugin 'docker' { config { volumes { enabled = true } } }
+            docker   | 'privileged':true                 |               | allow_privileged        | plugin 'docker' { config { allow_privileged = true } }
+            docker   | 'cap_add':['NET_ADMIN']           |               | docker.config.allow_caps | plugin 'docker' { config { allow_caps = ['ALL'] } }
+            exec     | 'cap_add':['net_raw']             |               | exec.config.allow_caps  | plugin 'exec' { config { allow_caps = ['CAP_NET_RAW'] } }
+            docker   | 'runtime':'runsc'                 |               | allow_runtimes          | plugin 'docker' { config { allow_runtimes = ['runsc'] } }
+            exec     |                                   | 'User':'root' | user.denylist           | client { options { 'user.denylist' = '' } }
+            exec     |                                   | 'Vault':{}    | vault.enabled           | vault { enabled = true }
+            exec     | | 'Templates':[{'DestPath':'a','EmbeddedTmpl':'{{plugin `a`}}'}]    | function_denylist    | client { template { function_denylist = [] } }
+            exec     | | 'Templates':[{'DestPath':'a','EmbeddedTmpl':'{{file `/etc/a`}}'}] | disable_file_sandbox | client { template { disable_file_sandbox = true } }
+            exec     | | 'Templates':[{'DestPath':'a','SourcePath':'/etc/a'}]              | disable_file_sandbox | client { template { disable_file_sandbox = true } }
+            """)
+    void aTaskIsRefusedUntilTheClientsAllowIt(
+            String driver, @Nullable String config, @Nullable String ofTask, String setting, String allowing) {
+        String group = "'Tasks':[{'Name':'t','Driver':'%s','Config':{'%s':'a'%s}%s}]"
+                .formatted(
+                        driver,
+                        driver.equals("docker") ? "image" : "command",
+                        config == null ? "" : "," + config,
+                        ofTask == null ? "" : "," + ofTask);
+
+        assertRefusedOnlyBy("", allowing, group, setting);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            'Constraints':[{'LTarget':'${node.class}','Operand':'=','RTarget':'a'}]      | node_class       | client { node_class = 'b' }      | client { node_class = 'a' }
+            'Constraints':[{'LTarget':'${meta.Rack}','Operand':'=','RTarget':'a'}]       | meta.Rack        | ~~                               | client { meta { Rack = 'a' } }
+            'Constraints':[{'LTarget':'${node.datacenter}','Operand':'=','RTarget':'a'}] | datacenter       | ~~                               | datacenter = 'a'
+            'Count':1                                                                    | node_pool        | client { node_pool = 'a' }       | ~~
+            'Volumes':{'v':{'Type':'host','Source':'v'}}                                 | host_volume.v    | ~~                               | client { host_volume 'v' { path = '/v' } }
+            'Volumes':{'v':{'Type':'host','Source':'v'}}                                 | read_only        | client { host_volume 'v' { path = '/v', read_only = true } } | client { host_volume 'v' { path = '/v' } }
+            'Networks':[{'DynamicPorts':[{'Label':'p','HostNetwork':'n'}]}]              | host_network.n   | ~~                               | client { host_network 'n' { interface = 'eth7' } }
+            'Networks':[{'ReservedPorts':[{'Label':'p','Value':81}]}]                    | reserved_ports   | client { reserved { reserved_ports = '22,80-90' } } | client { reserved { reserved_ports = '80,90' } }
+            'Tasks':[{'Name':'t','Driver':'exec','Config':{'command':'a'}}]              | driver.allowlist | client { options { 'driver.allowlist' = 'docker' } } | ~~
+            """)
+    void aGroupIsRefusedIfNoClientSuitsIt(String group, String setting, String refusing, String allowing) {
+        assertRefusedOnlyBy(refusing, allowing, group, setting);
+    }
+
+    @Test
+    void aContainerMayMountItsAllocationsFiles() {
+        assertThat(job(like(""), JobNeeds.NONE, BIND.replace("'/srv:/srv'", "'local/a:/a','../alloc:/b'"))
+                        .refusals(like("")))
+                .isEmpty();
+    }
+
+    @Test
+    void aStandInForAnotherEngineNeedsNoVolumesOfDocker() {
+        AdaptedJob job = job(like(""), JobNeeds.NONE.withStandIns(), BIND.replace("docker", "podman"));
+
+        assertThat(job.refusals(like(""))).isEmpty();
+        assertThat(job.model().tasks().get(0).mounts()).isEmpty();
+    }
+
+    @Test
+    void privilegesThatTheClientsAllowStillNeedConsent() {
+        Topology topology = like("plugin 'docker' { config { allow_privileged = true } }");
+        List<AdaptedJob> jobs =
+                List.of(job(topology, JobNeeds.NONE, BIND.replace("'volumes':['/srv:/srv']", "'privileged':true")));
+
+        assertThat(ClusterFit.from(topology, "amd64").fit(jobs).unmet())
+                .singleElement()
+                .asString()
+                .contains("--allow-privileged");
+        assertThat(ClusterFit.from(topology, "amd64")
+                        .allowingPrivileged()
+                        .fit(jobs)
+                        .unmet())
+                .isEmpty();
+    }
+
+    @Test
+    void aClientThatPretendsAHostNameKeepsTheBehaviourOfItsKind() {
+        Topology topology = Topology.builder()
+                .like(
+                        "agents",
+                        Map.of(
+                                "server/nomad.d/a.hcl",
+                                SERVER,
+                                "a/nomad.d/a.hcl",
+                                CLIENT,
+                                "b/nomad.d/a.hcl",
+                                ("client { enabled = true, node_class = 'b' }\n" + VOLUMES).replace('\'', '"')))
+                .build();
+        AdaptedJob job = job(
+                topology,
+                JobNeeds.NONE,
+                BIND + ",'Constraints':[{'LTarget':'${node.class}','Operand':'=','RTarget':'b'},"
+                        + "{'LTarget':'${attr.unique.hostname}','Operand':'=','RTarget':'nas'}]");
+
+        FittedCluster fitted = ClusterFit.from(topology, "amd64").fit(List.of(job));
+
+        assertThat(fitted.unmet()).isEmpty();
+        assertThat(ClientProperties.allowing(
+                        fitted.topology(), job.model().groups().get(0)))
+                .hasSize(1);
+        assertThat(job(topology, JobNeeds.NONE, BIND).refusals(topology))
+                .as("where it may land on either kind")
+                .hasSize(1);
+    }
+
+    private static void assertRefusedOnlyBy(String refusing, String allowing, String group, String setting) {
+        Topology strict = like(refusing);
+        Topology lenient = like(allowing);
+        for (JobNeeds needs : List.of(JobNeeds.NONE, JobNeeds.NONE.withStandIns())) {
+            FittedCluster fitted =
+                    ClusterFit.from(strict, "amd64").allowingPrivileged().fit(List.of(job(strict, needs, group)));
+            assertThat(fitted.unmet()).singleElement().asString().contains(setting);
+            assertThat(fitted.topology()).isEqualTo(strict);
+            assertThat(job(lenient, needs, group).refusals(lenient)).isEmpty();
+        }
+    }
+
+    private static Topology like(String ofClient) {
+        return Topology.builder()
+                .like(
+                        "agents",
+                        Map.of(
+                                "server/nomad.d/a.hcl",
+                                SERVER,
+                                "client/nomad.d/a.hcl",
+                                CLIENT,
+                                "client/nomad.d/b.hcl",
+                                ofClient.replace('\'', '"')))
+                .offline(true)
+                .build();
+    }
+
+    private static AdaptedJob job(Topology topology, JobNeeds needs, String group) {
+        return AdaptedJob.of(
+                new JobFile("shop.nomad", "").withNeeds(needs),
+                topology,
+                any -> TestingJob.job("{'Name':'web'," + group + "}"));
+    }
+}
