@@ -249,9 +249,9 @@ record ClusterRequest(Topology topology, boolean fresh, boolean moreServers, Kee
         String surplus = names(
                 found, node -> !topology.nodes().contains(node) && !(moreServers && node.role() != Role.NOMAD_CLIENT));
         if (!missing.isEmpty()) {
-            differences.add("it has no " + missing);
+            differences.add((missing.equals(surplus) ? "it has other roles or settings on " : "it has no ") + missing);
         }
-        if (!surplus.isEmpty()) {
+        if (!surplus.isEmpty() && !surplus.equals(missing)) {
             differences.add("it also has " + surplus);
         }
         compare(differences, "datacenter", topology.datacenter(), found.datacenter());

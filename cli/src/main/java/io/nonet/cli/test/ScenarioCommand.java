@@ -323,7 +323,8 @@ public final class ScenarioCommand extends CliCommand {
                     ? requireNonNull(topologies.get(ScenarioSettings.OWN_JOB))
                     : Collections.max(topologies.values(), Comparator.comparingInt(one -> one.nodes()
                             .size()));
-            chosen.forEach(scenario -> requireFitOnDroplets(scenario, shared));
+            chosen.forEach(
+                    scenario -> requireFitOnDroplets(scenario, shared, shared.equals(topologies.get(scenario.name()))));
             if (dryRun) {
                 cloud.dryRun(context, shared, false);
                 return ExitCode.OK;
@@ -338,7 +339,7 @@ public final class ScenarioCommand extends CliCommand {
             });
         }
 
-        private void requireFitOnDroplets(ScenarioDescription scenario, Topology shared) {
+        private void requireFitOnDroplets(ScenarioDescription scenario, Topology shared, boolean isItsOwn) {
             for (Capability needed :
                     scenario.test().getAnnotation(Scenario.class).requires()) {
                 if (context.droplets().place().lacks().contains(needed)) {
@@ -352,6 +353,9 @@ public final class ScenarioCommand extends CliCommand {
                 throw new EnvironmentUnusableException(
                         "Scenario " + scenario.name() + " needs a new cluster for each of its tests.",
                         "Run it without --on digitalocean.");
+            }
+            if (isItsOwn) {
+                return;
             }
             try {
                 scenario.requireFit(shared);

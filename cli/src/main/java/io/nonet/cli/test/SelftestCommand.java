@@ -69,6 +69,11 @@ public final class SelftestCommand extends CliCommand {
                 .acl(false)
                 .plainApi(false)
                 .build();
+        if (topology.like().isPresent()) {
+            throw wrong(
+                    "like in " + options.choice().fileName().orElseThrow()
+                            + ": expected without selftest, which tries versions on the usual nine nodes; --no-config ignores that file");
+        }
         context.warnOfDroplets();
         context.host().buildNonDefaultImages(topology);
         warn(Release.of(topology).stream()

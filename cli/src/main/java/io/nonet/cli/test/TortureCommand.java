@@ -1,6 +1,7 @@
 package io.nonet.cli.test;
 
 import io.nonet.chaos.Fault;
+import io.nonet.chaos.internal.ShippedJobs;
 import io.nonet.chaos.schedule.Overlaps;
 import io.nonet.chaos.schedule.Schedule;
 import io.nonet.chaos.schedule.ScheduleFile;
@@ -152,6 +153,11 @@ public final class TortureCommand extends ClusterCommand {
                 : context.open(name()).topology();
         if (workload != null && workload != Workload.VARIABLES && !topology.hasConsul()) {
             throw wrong("--workload: expected variables on a cluster without Consul, found " + workload.word());
+        }
+        if (workload == Workload.QUEUE
+                && topology.nomadClients(ShippedJobs.driver(topology)).isEmpty()) {
+            throw wrong(
+                    "--workload queue: expected a cluster with a Nomad client that has the driver docker or raw_exec");
         }
         Schedule schedule = schedule(topology);
         terminal.print("seed: " + schedule.seed());

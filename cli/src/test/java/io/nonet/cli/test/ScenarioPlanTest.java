@@ -13,8 +13,10 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.jobs.internal.settings.WrongSettingException;
 import io.nonet.pipeline.internal.cluster.TopologyChoice;
 import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.Driver;
 import io.nonet.topology.Topology;
 import io.nonet.topology.Versions;
+import io.nonet.topology.internal.AgentSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,6 +225,64 @@ class ScenarioPlanTest {
         assertThat(plan("gossip", "").topology())
                 .isEqualTo(Topology.builder().acl(true).build());
         assertThat(terminal.said()).contains("gossip").doesNotContain("partition");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leader-election, 1", "partition, 1", "node-drain, 3", "rolling-update, 3", "batch, 3"})
+    void aScenarioGetsEnoughClientsLikeTheUsers(String scenario, int clients) throws IOException {
+        writeOneMachine();
+
+        Topology topology = plan(scenario, "--like agents").topology();
+
+        assertThat(topology.nomadServers()).hasSize(1);
+        assertThat(topology.nomadClients()).hasSize(clients).allSatisfy(client -> {
+            assertThat(topology.datacenter(client)).isEqualTo("attic");
+            assertThat(client.client().pool()).hasValue("small");
+            assertThat(topology.drivers(client)).doesNotContain(Driver.RAW_EXEC);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drivers", "revoked-token"})
+    void aScenarioThatNeedsItsOwnClientsGetsTheUsersBehaviour(String scenario) throws IOException {
+        writeOneMachine();
+
+        Topology topology = plan(scenario, "--like agents").topology();
+
+        assertThat(topology.nomadClients(Driver.RAW_EXEC)).hasSize(3).allSatisfy(client -> {
+            assertThat(topology.datacenter(client)).isEqualTo("dc1");
+            assertThat(client.client().pool()).isEmpty();
+            assertThat(AgentSettings.of(topology, client, NOMAD).text("client.max_kill_timeout"))
+                    .hasValue("45s");
+        });
+        assertThat(terminal.said()).contains("scenario " + scenario);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--no-consul, Consul", "--layout single, 3 Nomad clients"})
+    void theUsersClusterGetsNeitherConsulNorAnotherLayout(String option, String need) throws IOException {
+        writeOneMachine();
+
+        assertThatThrownBy(() -> plan("batch", "--like agents " + option))
+                .isInstanceOf(EnvironmentUnusableException.class)
+                .hasMessageContaining(need);
+    }
+
+    private void writeOneMachine() throws IOException {
+        Path agents = Files.createDirectory(folder.resolve("agents"));
+        Files.writeString(agents.resolve("consul.hcl"), "server = true\nbootstrap_expect = 1\n");
+        Files.writeString(agents.resolve("nomad.hcl"), """
+                datacenter = "attic"
+                server {
+                  enabled          = true
+                  bootstrap_expect = 1
+                }
+                client {
+                  enabled          = true
+                  node_pool        = "small"
+                  max_kill_timeout = "45s"
+                }
+                """);
     }
 
     private void write(String yaml) throws IOException {
