@@ -65,7 +65,7 @@ record FaultBench(Cluster cluster, Figures figures) {
         partition("halves", Partition.halves(all));
         partition("all links", Partition.split(all.stream().map(List::of).toList()));
         plainRules(cluster.topology().nodes().get(0));
-        // Not await: after a short cut, gossip may show a server as leaving for good. Readiness.rejoin says why.
+        // Not await: after a short cut, gossip may show a server as leaving for good. Gossip says why.
         cluster.readiness().recover(Duration.ofMinutes(2));
     }
 

@@ -151,8 +151,9 @@ public final class Injection implements AutoCloseable {
     }
 
     /**
-     * Waits until the cluster is {@linkplain io.nonet.cluster.Readiness ready} again, including the votes of all servers. Makes agents that
-     * have lost each other join again, as an operator would. Use it when no other fault is active. The result is recorded as a check.
+     * Waits until the cluster is {@linkplain io.nonet.cluster.Readiness ready} again, including the votes of all servers. Use it when no
+     * other fault is active. The result is recorded as a check. If the cluster does not {@linkplain io.nonet.cluster.Readiness#heal heal by
+     * itself} and Nonet's help makes it ready, the run has a warning instead.
      *
      * @return how long it took
      * @throws io.nonet.cluster.NotReadyException if it is not ready within the limit
@@ -161,19 +162,21 @@ public final class Injection implements AutoCloseable {
         Timeline timeline = chaos.cluster.timeline();
         String name = "the cluster is ready again after " + label();
         String checkId = "ready-after-" + id() + "-" + fault().kind();
-        String expected = "within " + limit.toSeconds() + " s";
+        String expected = "within " + chaos.cluster.readiness().withSlack(limit).toSeconds() + " s";
         long start = timeline.nanos();
         try {
-            chaos.cluster.readiness().recover(limit);
+            chaos.cluster
+                    .readiness()
+                    .heal(limit)
+                    .ifPresent(took -> timeline.record(
+                            Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
+                                    .withId(checkId)));
         } catch (NotReadyException e) {
             timeline.record(Observation.Check.of(name, false, expected, String.join("; ", e.problems()))
                     .withId(checkId));
             throw e;
         }
-        Duration took = timeline.since(start);
-        timeline.record(Observation.Check.of(name, true, expected, "after " + took.toMillis() + " ms")
-                .withId(checkId));
-        return took;
+        return timeline.since(start);
     }
 
     @Override
@@ -200,7 +203,8 @@ public final class Injection implements AutoCloseable {
         Topology topology = chaos.cluster.topology();
         if (fault() instanceof NodeFault && topology.acl() && topology.hasConsul()) {
             Waiting.await("Consul on " + node.name() + " accepts tokens")
-                    .atMost(Duration.ofMinutes(1))
+                    .atMost(Duration.ofMinutes(1)
+                            .plus(chaos.cluster.consulSystem().timers().slack()))
                     .ignoreExceptionsInstanceOf(ClientException.class)
                     .untilAsserted(() -> chaos.cluster.consul(node).agent().self());
         }

@@ -23,6 +23,9 @@ final class AgentReports {
     private final Cluster cluster;
     private final Map<Question, JsonNode> answers = new ConcurrentHashMap<>();
 
+    /** Kept for their connections. */
+    private final Map<List<?>, HttpApi> apis = new ConcurrentHashMap<>();
+
     private record Question(Agent agent, NodeSpec node, String path) {}
 
     AgentReports(Cluster cluster) {
@@ -39,6 +42,21 @@ final class AgentReports {
                 reports,
                 answers(system, system.servers(), "/v1/operator/autopilot/configuration")
                         .get(0));
+    }
+
+    /** Nomad's list of clients, with the fields that its typed client lacks. */
+    JsonNode clients() {
+        return api(Agent.NOMAD, Cluster.ANY_SERVER).get("/v1/nodes").send().as(JsonNode.class);
+    }
+
+    private HttpApi api(Agent agent, String node) {
+        return apis.computeIfAbsent(
+                        List.of(agent, node),
+                        key -> HttpApi.atFirstOf(() -> cluster.addresses(node, agent), cluster.tls()))
+                .withHeader(
+                        "X-" + agent.title() + "-Token",
+                        cluster.operatorToken(agent).orElse(""))
+                .withReadFlag("stale");
     }
 
     /** For an agent whose settings may have changed. */
@@ -68,11 +86,7 @@ final class AgentReports {
 
     private void ask(AgentSystem system, Question question, List<Question> all) {
         try {
-            HttpApi api = HttpApi.at(system.url(question.node()), cluster.tls())
-                    .withHeader(
-                            "X-" + system.agent().title() + "-Token",
-                            cluster.operatorToken(system.agent()).orElse(""))
-                    .withReadFlag("stale");
+            HttpApi api = api(system.agent(), question.node().name());
             answers.put(
                     question,
                     Patience.call(

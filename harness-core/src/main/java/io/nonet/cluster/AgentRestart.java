@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /**
  * Restarts the agent of a node, and waits until it works again in the version that the topology has for it.
  *
- * @param limit the time for the agent to answer, and then for the node's checks to pass; a slow host gets longer
+ * @param limit the time for the agent to answer, and then for the node's checks to pass; a slow host and slower timers get longer
  */
 record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit) {
     /** A server may convert its data first. Then it reads its Raft log again and waits for the leader. */
@@ -62,12 +62,15 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                 : 0;
         // Consul goes on running the checks while Nomad restarts.
         Set<String> passed = catchesUp && agent == Agent.CONSUL ? passingChecks() : Set.of();
+        Duration patience = machine.hostSpeed()
+                .stretch(limit)
+                .plus(catchesUp ? new AgentSystem(cluster, agent).timers().slack() : Duration.ZERO);
         justBefore.run();
         machine.services().restart(Service.of(agent));
         cluster.reports().forget(node, agent);
         Set<String> processes = new HashSet<>();
         await(
-                machine,
+                patience,
                 () -> agentProblem(applied, catchesUp),
                 () -> {
                     processes.add(isUpgrade ? "" : machine.services().processId(Service.of(agent)));
@@ -76,7 +79,7 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
                 },
                 () -> Boot.endOfLog(machine, Service.of(agent)) + (isUpgrade ? IF_NOT_STARTED : ""));
         if (!passed.isEmpty()) {
-            await(machine, () -> checksProblem(passed, isUpgrade), () -> false, () -> isUpgrade ? IF_NOT_PASSING : "");
+            await(patience, () -> checksProblem(passed, isUpgrade), () -> false, () -> isUpgrade ? IF_NOT_PASSING : "");
         }
     }
 
@@ -86,16 +89,17 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
      * @param advice follows the last problem in the exception's message
      */
     private void await(
-            Machine machine, Supplier<Optional<String>> problem, BooleanSupplier isHopeless, Supplier<String> advice) {
+            Duration patience,
+            Supplier<Optional<String>> problem,
+            BooleanSupplier isHopeless,
+            Supplier<String> advice) {
         long start = cluster.timeline().nanos();
-        new Procedure(cluster)
-                .lastProblem(machine.hostSpeed().stretch(limit), problem, isHopeless)
-                .ifPresent(last -> {
-                    throw new NotReadyException(
-                            cluster.name(),
-                            Duration.ofSeconds(cluster.timeline().since(start).toSeconds()),
-                            List.of(node.name() + ": " + last + ". " + advice.get()));
-                });
+        new Procedure(cluster).lastProblem(patience, problem, isHopeless).ifPresent(last -> {
+            throw new NotReadyException(
+                    cluster.name(),
+                    Duration.ofSeconds(cluster.timeline().since(start).toSeconds()),
+                    List.of(node.name() + ": " + last + ". " + advice.get()));
+        });
     }
 
     private Optional<String> agentProblem(long applied, boolean catchesUp) {

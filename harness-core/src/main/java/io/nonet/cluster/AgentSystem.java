@@ -10,6 +10,7 @@ import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Patience;
 import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.net.URI;
@@ -176,6 +177,14 @@ public class AgentSystem {
     public void restart(NodeSpec node) {
         cluster.operations().requireRestartable(this, List.of(node));
         restartAnyway(node);
+    }
+
+    /** For an agent that its servers no longer know, which it would notice only late. */
+    void restartToHelp(NodeSpec node) {
+        Help.give(
+                cluster.timeline(),
+                "restart " + agent.title() + " on " + node.name() + ", so that it registers again",
+                () -> restart(node));
     }
 
     /** Whether the agent on a node answers, and no fault stands against its restart. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cluster implements AutoCloseable {
     /** In place of a node's name, for the clients that find a server by themselves. */
-    private static final String ANY_SERVER = "";
+    static final String ANY_SERVER = "";
 
     private volatile Topology topology;
     private final Provisioner provisioner;
@@ -244,7 +244,7 @@ public final class Cluster implements AutoCloseable {
                 : new ServerOrder(existing, Service.of(agent), directory.readFaults()).bestFirst(avoided);
     }
 
-    private List<URI> addresses(String node, Agent agent) {
+    List<URI> addresses(String node, Agent agent) {
         return asked(node, agent).stream()
                 .map(new AgentSystem(this, agent)::url)
                 .toList();

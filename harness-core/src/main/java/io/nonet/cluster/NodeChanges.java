@@ -288,7 +288,7 @@ public final class NodeChanges {
             // They would take up to a minute to notice that the servers do not know them.
             system.agents().stream()
                     .filter(node -> !nodes.contains(node) && system.canRestart(node))
-                    .forEach(system::restart);
+                    .forEach(system::restartToHelp);
         }
         awaitAgents(nodes);
         nodes.forEach(node -> new Departure(cluster, node).rejoinNomad());

@@ -27,10 +27,11 @@ final class NomadReset {
     static List<String> run(Cluster cluster) {
         NomadClient nomad = cluster.nomad();
         List<String> found = new ArrayList<>();
+        SchedulerConfiguration initial = cluster.nomadSystem().timers().initialScheduler();
         // First, because changed settings may prevent Nomad from doing the rest.
-        if (!nomad.operator().schedulerConfiguration().equals(SchedulerConfiguration.DEFAULT)) {
+        if (!nomad.operator().schedulerConfiguration().equals(initial)) {
             found.add("changed settings of Nomad's scheduler");
-            nomad.operator().setSchedulerConfiguration(SchedulerConfiguration.DEFAULT);
+            nomad.operator().setSchedulerConfiguration(initial);
         }
         NomadClient allNamespaces = nomad.inNamespace("*");
         List<JobStub> jobs = allNamespaces.jobs().list();

@@ -9,6 +9,7 @@ import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.Services;
 import io.nonet.cluster.Snapshots.ForeignJobs;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -185,7 +186,10 @@ final class NomadRestore {
         // A client ignores allocations that are older than those it knows, until it restarts.
         for (NodeSpec node : nomad.inRollingOrder(cluster.topology().nomadClients())) {
             if (nomad.answers(node)) {
-                nomad.restart(node);
+                Help.give(
+                        cluster.timeline(),
+                        "restart Nomad on " + node.name() + ", so that it takes the restored allocations",
+                        () -> nomad.restart(node));
             }
         }
         if (snapshot.needsKeystore() && Collections.disjoint(snapshot.mentioned(), keyIds)) {

@@ -7,6 +7,7 @@ import io.nonet.topology.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,8 +240,7 @@ public final class Operations {
         Optional<String> found = loss.apply(now);
         // Without a fault to explain it, or after an earlier step, a server may be just about to get its vote.
         if (found.isPresent() && !isForced && (hasBegun || !hasFaults) && !now.isWhole()) {
-            found = procedure.lastProblem(
-                    stretched(FOR_A_VOTE), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
+            found = procedure.lastProblem(forAVote(system), () -> loss.apply(Quorum.of(cluster, system)), () -> false);
         }
         found.ifPresent(problem -> refuse(
                 problem + activeFaults(),
@@ -271,7 +271,7 @@ public final class Operations {
     /** Waits for the votes of the servers that reach their leader. Passes over a system that has no quorum. */
     public void awaitVotes() {
         Parallel.forEach(cluster.systems(), system -> procedure
-                .lastProblem(stretched(FOR_A_VOTE), () -> missingVote(system), () -> false)
+                .lastProblem(forAVote(system), () -> missingVote(system), () -> false)
                 .ifPresent(procedure::warn));
     }
 
@@ -293,10 +293,12 @@ public final class Operations {
         if (systems.isEmpty()) {
             return;
         }
-        // A server may have to start first. An election takes up to 2 s times the multiplier, and may fail once or
-        // twice.
-        Duration limit =
-                stretched(Duration.ofSeconds(20L + 6L * cluster.topology().raftMultiplier()));
+        // A server may have to start first.
+        Duration limit = stretched(systems.stream()
+                .map(system -> system.timers().election())
+                .max(Comparator.naturalOrder())
+                .orElseThrow()
+                .plusSeconds(13));
         procedure
                 .lastProblem(
                         limit,
@@ -321,6 +323,10 @@ public final class Operations {
             return system.selfDeclaredLeader().isPresent();
         }
         return system.isLeaderKnown() && Quorum.of(cluster, system).holds();
+    }
+
+    private Duration forAVote(AgentSystem system) {
+        return stretched(FOR_A_VOTE).plus(system.timers().slack());
     }
 
     private Duration stretched(Duration limit) {

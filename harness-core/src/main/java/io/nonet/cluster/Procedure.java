@@ -83,21 +83,19 @@ record Procedure(Cluster cluster) {
     /**
      * Waits without a step.
      *
-     * @throws NotReadyException at the {@link #LIMIT}
+     * @throws NotReadyException at the {@link #LIMIT}, which is later with slower timers
      */
     void require(String what, BooleanSupplier holds) {
-        Duration limit = cluster.machines().get(0).hostSpeed().stretch(LIMIT);
-        lastProblem(limit, () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"), () -> false)
-                .ifPresent(last -> {
-                    throw new NotReadyException(cluster.name(), limit, List.of("expected that " + what + ": " + last));
-                });
-    }
-
-    /** How much longer the agents' timers may take than those of the default cluster. */
-    Duration slack() {
-        return cluster.systems().stream()
-                .map(system -> system.timers(system.agents()).slack())
-                .reduce(Duration.ZERO, Duration::plus);
+        Supplier<Optional<String>> problem =
+                () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so");
+        if (look(problem).isEmpty()) {
+            return;
+        }
+        Duration limit = cluster.readiness()
+                .withSlack(cluster.machines().get(0).hostSpeed().stretch(LIMIT));
+        lastProblem(limit, problem, () -> false).ifPresent(last -> {
+            throw new NotReadyException(cluster.name(), limit, List.of("expected that " + what + ": " + last));
+        });
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
@@ -143,7 +141,7 @@ record Procedure(Cluster cluster) {
             return cluster.operations()::awaitVotes;
         }
         Readiness asBefore = cluster.readiness().despiteLastingProblems();
-        return () -> step("wait until the cluster is ready", () -> asBefore.recover(TO_BE_READY));
+        return () -> step("wait until the cluster is ready", () -> asBefore.heal(TO_BE_READY));
     }
 
     /** @throws EnvironmentUnusableException if no server leads within an election's time */
@@ -158,7 +156,7 @@ record Procedure(Cluster cluster) {
     Optional<NodeSpec> findLeader(AgentSystem system) {
         AtomicReference<Optional<NodeSpec>> leader = new AtomicReference<>(Optional.empty());
         lastProblem(
-                Duration.ofSeconds(15L * cluster.topology().raftMultiplier()),
+                system.timers().election().plusSeconds(2),
                 () -> leader.updateAndGet(any -> system.selfDeclaredLeader()).isPresent()
                         ? Optional.empty()
                         : Optional.of("no leader"),

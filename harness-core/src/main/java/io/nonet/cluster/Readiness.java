@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toCollection;
 
 import io.nonet.client.AutopilotHealth;
 import io.nonet.client.ClientException;
-import io.nonet.client.Member;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Waiting;
@@ -17,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -156,24 +156,44 @@ public final class Readiness {
 
     /**
      * Waits until the cluster is ready again after a failure. Makes agents that have lost each other join again, as an operator would:
-     * gossip alone does this late or not at all. The run records that as Nonet's help, so measure before, with {@link #awaitUnaided}.
+     * gossip alone does this late or not at all. The run records that as Nonet's help, so before a check or a figure use {@link #heal}.
      *
      * @param limit for the timers of the default cluster; agents with slower ones get as much more as these may take
      * @throws NotReadyException if it is not ready within the limit; has the checks that failed
      */
     public void recover(Duration limit) {
-        awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
-            for (AgentSystem system : systems) {
-                List<NodeSpec> lost = lost(system);
-                if (!lost.isEmpty()) {
-                    String who = lost.equals(system.gossiping()) ? "all members" : String.join(", ", names(lost));
-                    Help.give(
-                            cluster.timeline(),
-                            "make " + who + " join " + system.agent().title() + " again",
-                            () -> join(system, lost));
-                }
-            }
-        }));
+        recover(limit, Duration.ZERO);
+    }
+
+    /**
+     * The same, but the cluster is left to itself for half of the limit. Nonet helps sooner only where waiting is known to be of no use:
+     * gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when it helps.
+     *
+     * @param limit at least two minutes, since gossip calls a lost member only every 30 s
+     * @return how long the cluster took by itself; empty if it was helped
+     */
+    public Optional<Duration> heal(Duration limit) {
+        long start = cluster.timeline().nanos();
+        recover(limit, limit.dividedBy(2));
+        return Help.wasGivenSince(cluster.timeline(), start)
+                ? Optional.empty()
+                : Optional.of(cluster.timeline().since(start));
+    }
+
+    private void recover(Duration limit, Duration patience) {
+        RecoveryHelp help = new RecoveryHelp(cluster, patience);
+        awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, help));
+        if (hasWarned.get()) {
+            // The wait has passed over a problem, which may be such a client.
+            help.endShutdownDrains();
+        }
+    }
+
+    /** A time limit that suits the default cluster, plus as much as this cluster's slower timers may take. It asks all agents. */
+    public Duration withSlack(Duration limit) {
+        return systems.stream()
+                .map(system -> system.timers(system.agents()).slack())
+                .reduce(limit, Duration::plus);
     }
 
     /** The timers are read only at the limit: most waits end before, and at their start the agents may be down. */
@@ -181,11 +201,11 @@ public final class Readiness {
         try {
             await(limit, stages, help);
         } catch (NotReadyException e) {
-            Duration slack = new Procedure(cluster).slack();
-            if (slack.toSeconds() == 0) {
+            Duration longer = withSlack(limit);
+            if (longer.minus(limit).toSeconds() == 0) {
                 throw e;
             }
-            await(limit, limit.plus(slack), stages, help);
+            await(limit, longer, stages, help);
         }
     }
 
@@ -202,63 +222,8 @@ public final class Readiness {
         }
         AgentSystem consul = cluster.consulSystem();
         List<Condition> gossip = List.of(() -> gossipProblems(consul));
-        await(limit, List.of(gossip), every(GOSSIP_WAIT, GOSSIP_WAIT, () -> rejoin(consul)));
-    }
-
-    /**
-     * Makes agents that have lost each other join again, as operators do. An agent that does not see all members, or that some member does
-     * not see, joins all other servers. Does nothing if all see each other. Skips agents that do not answer.
-     *
-     * <p>Gossip alone contacts a lost member only every 30 s, and can go wrong: if an agent hears that autopilot removed a server after it
-     * heard that the server returned, it shows the server as leaving for ever (seen with Consul 1.14.3). A join is newer than both messages
-     * and corrects this.
-     *
-     * @return the nodes whose agents were told to join again
-     */
-    static List<String> rejoin(AgentSystem system) {
-        List<NodeSpec> lost = lost(system);
-        join(system, lost);
-        return lost.stream().map(NodeSpec::name).toList();
-    }
-
-    private static List<NodeSpec> lost(AgentSystem system) {
-        Map<NodeSpec, Set<String>> seen = Parallel.byItem(system.gossiping(), node -> aliveIfAnswering(system, node));
-        seen.values().removeIf(Set::isEmpty);
-        Set<String> all = names(system.gossiping());
-        return seen.keySet().stream()
-                .filter(node -> !all.equals(seen.get(node))
-                        || seen.values().stream().anyMatch(names -> !names.contains(node.name())))
-                .toList();
-    }
-
-    private static void join(AgentSystem system, List<NodeSpec> lost) {
-        Parallel.forEach(lost, node -> joinAll(system, node));
-    }
-
-    private static Set<String> aliveIfAnswering(AgentSystem system, NodeSpec node) {
-        try {
-            return alive(system.members(node, system.shortLimit(node)));
-        } catch (ClientException | MachineException e) {
-            if (e instanceof ClientException call) {
-                call.throwIfIncompleteAnswer();
-            }
-            return Set.of();
-        }
-    }
-
-    private static void joinAll(AgentSystem system, NodeSpec node) {
-        for (NodeSpec server : system.servers()) {
-            if (!server.equals(node)) {
-                try {
-                    system.join(node, server);
-                } catch (ClientException | MachineException e) {
-                    if (e instanceof ClientException call) {
-                        call.throwIfIncompleteAnswer();
-                    }
-                    // One of the two is not reachable yet. The next call of rejoin tries again.
-                }
-            }
-        }
+        await(limit, List.of(gossip), every(GOSSIP_WAIT, GOSSIP_WAIT, () -> Gossip.of(consul)
+                .rejoin()));
     }
 
     /** A task that, however often it is called, runs at most once per interval and not before the delay has passed. */
@@ -410,17 +375,13 @@ public final class Readiness {
         List<NodeSpec> nodes = system.gossiping();
         Set<String> expected = names(nodes);
         List<String> problems = new ArrayList<>();
-        Parallel.byItem(nodes, node -> alive(system.members(node))).forEach((node, alive) -> {
+        Parallel.byItem(nodes, node -> Gossip.alive(system.members(node))).forEach((node, alive) -> {
             if (!alive.equals(expected)) {
                 problems.add(node.name() + " sees " + alive.size() + " of " + expected.size() + " "
                         + system.agent().title() + " members alive: " + alive);
             }
         });
         return problems;
-    }
-
-    private static Set<String> alive(List<Member> members) {
-        return members.stream().filter(Member::isAlive).map(Member::name).collect(toCollection(TreeSet::new));
     }
 
     static Set<String> names(List<NodeSpec> nodes) {

@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 /** Controls services that runit supervises, by its command {@code sv}. */
 record RunitServices(Machine machine) implements ServiceControl {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    /** How long {@code sv} waits for a service to end. Shorter than {@link #LIMIT}, so that sv reports a service that does not end. */
+    /** How long {@code sv} waits for a service to end. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
+
+    /** The same for a Nomad client that drains first: {@code DefaultTimeoutStopSec} of systemd, which the vendor's unit keeps. */
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(90);
 
     /** Prints each service that is frozen or down, then resumes and starts it. Also those that are no {@link Service}. */
     private static final String REVIVE = """
@@ -59,9 +62,9 @@ record RunitServices(Machine machine) implements ServiceControl {
 
     @Override
     public void stop(Service service) {
-        run(
+        end(
                 "sv -w %2$d down /etc/service/%1$s || { sv kill /etc/service/%1$s && sv -w %2$d down /etc/service/%1$s; }",
-                service);
+                service, "stop");
     }
 
     @Override
@@ -104,8 +107,18 @@ record RunitServices(Machine machine) implements ServiceControl {
 
     @Override
     public void restart(Service service) {
-        List<String> command = List.of("sh", "-c", command(RESTART, service));
-        machine.run(LIMIT, "service " + service.label() + " does not restart", command);
+        end(RESTART, service, "restart");
+    }
+
+    /** Runs a script that lets the service's process end. It goes by the files, since the agent may not answer. */
+    private void end(String script, Service service, String verb) {
+        boolean drains = service == Service.NOMAD
+                && !shell("grep -rls drain_on_shutdown /etc/nomad.d", service).isEmpty();
+        Duration toEnd = drains ? DRAIN_LIMIT : STOP_LIMIT;
+        machine.run(
+                toEnd.plusSeconds(5),
+                "service " + service.label() + " does not " + verb,
+                List.of("sh", "-c", command(script, service, toEnd)));
     }
 
     @Override
@@ -136,7 +149,11 @@ record RunitServices(Machine machine) implements ServiceControl {
     }
 
     private String command(String script, Service service) {
+        return command(script, service, STOP_LIMIT);
+    }
+
+    private String command(String script, Service service, Duration toEnd) {
         return String.format(
-                script, service.label(), machine.hostSpeed().stretch(STOP_LIMIT).toSeconds());
+                script, service.label(), machine.hostSpeed().stretch(toEnd).toSeconds());
     }
 }

@@ -8,7 +8,10 @@ public interface ServiceControl {
     /** Starts the service, now and whenever the machine starts; does nothing if it runs. */
     void start(Service service);
 
-    /** Stops the service with SIGTERM, after 15 s with SIGKILL, and returns once it has ended; it stays down until it is started. */
+    /**
+     * Stops the service with SIGTERM, after 15 s with SIGKILL, and returns once it has ended; it stays down until it is started. Nomad with
+     * {@code drain_on_shutdown} has 90 s, as under systemd.
+     */
     void stop(Service service);
 
     /** Kills the service with SIGKILL; its supervisor restarts it about a second later. */
@@ -30,7 +33,7 @@ public interface ServiceControl {
      */
     Map<Service, String> revive(List<Service> services);
 
-    /** Stops the service with SIGTERM, after 15 s with SIGKILL, and starts it again; returns once the old process is gone. */
+    /** Stops the service as {@link #stop} does, and starts it again; returns once the old process is gone. */
     void restart(Service service);
 
     /** Whether the service is frozen, as by {@link #pause}. */

@@ -282,7 +282,7 @@ public final class Snapshots {
         // They would take up to a minute to register again.
         for (NodeSpec node : consul.inRollingOrder(consul.agents())) {
             if (!known.contains(node.name()) && consul.canRestart(node)) {
-                consul.restart(node);
+                consul.restartToHelp(node);
             }
         }
     }

@@ -4,7 +4,6 @@ import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NodePools;
 import io.nonet.client.nomad.NomadClient;
-import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -78,7 +77,7 @@ final class Backup {
     /** Waits for leaders: the reset may just have started the servers. */
     private boolean holdsSomething() {
         return Waiting.await("an answer of the leaders")
-                .atMost(ClusterReset.LIMIT)
+                .atMost(cluster.readiness().withSlack(ClusterReset.LIMIT))
                 .ignoreExceptionsMatching(e -> e instanceof ClientException call && !call.isIncompleteAnswer())
                 .until(
                         () -> inNomad()
@@ -93,7 +92,10 @@ final class Backup {
         return !nomad.jobs().list().isEmpty()
                 || !nomad.variables().list().isEmpty()
                 || cluster.nomad().namespaces().list().size() > 1
-                || !cluster.nomad().operator().schedulerConfiguration().equals(SchedulerConfiguration.DEFAULT)
+                || !cluster.nomad()
+                        .operator()
+                        .schedulerConfiguration()
+                        .equals(cluster.nomadSystem().timers().initialScheduler())
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
                         && !NodePools.BUILT_IN.containsAll(
                                 cluster.nomad().nodePools().list()))

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>all services of each node are running;
  *   <li>Nomad has no jobs, allocations, deployments, variables or dynamic host volumes in any namespace, only the default
  *       namespace, and no node pool without a client; its clients are
- *       eligible and have one registration each, and its scheduler has the default settings;
+ *       eligible and have one registration each, and its scheduler has the settings that it began with;
  *   <li>Consul has no keys, sessions, nodes, services or checks except those of the cluster itself;
  *   <li>with ACLs, the agents' tokens exist;
  *   <li>with Connect, the mesh has no intentions or other configuration entries;
@@ -61,6 +61,7 @@ final class ClusterReset {
     private final Cluster cluster;
     private final long start;
     private final Set<Machine> startedEngines = ConcurrentHashMap.newKeySet();
+
     /** What the last check found. */
     private volatile List<String> leftovers = List.of("no check has run yet");
 
@@ -83,10 +84,12 @@ final class ClusterReset {
         try {
             Parallel.forEach(cluster.topology().nodes(), this::startServices);
             beforeRemoval.run();
-            Waiting.await("clean state of cluster " + cluster.name())
-                    .pollInterval(POLL)
-                    .atMost(LIMIT)
-                    .until(this::removeLeftovers);
+            if (!removeLeftovers()) {
+                Waiting.await("clean state of cluster " + cluster.name())
+                        .pollInterval(POLL)
+                        .atMost(cluster.readiness().withSlack(LIMIT))
+                        .until(this::removeLeftovers);
+            }
             Duration left = LIMIT.minus(cluster.timeline().since(start));
             cluster.readiness().recover(left.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : left);
             // The readiness check itself writes a key.
@@ -199,7 +202,9 @@ final class ClusterReset {
     private StateNotRestoredException notInTime(List<String> problems) {
         return new StateNotRestoredException(
                 cluster.name(),
-                "could not be restored within " + LIMIT.toSeconds() + " s:\n  - " + String.join("\n  - ", problems));
+                "could not be restored within "
+                        + cluster.readiness().withSlack(LIMIT).toSeconds() + " s:\n  - "
+                        + String.join("\n  - ", problems));
     }
 
     /** The cluster could not be reset, which says nothing about the test. The message says why, and what to do. */

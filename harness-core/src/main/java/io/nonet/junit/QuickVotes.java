@@ -11,6 +11,7 @@ import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
@@ -71,9 +72,10 @@ final class QuickVotes implements AutoCloseable {
                         cluster.operatorToken(system.agent()).orElse(""));
         ObjectNode settings = api.get(SETTINGS).send().as(ObjectNode.class);
         undo.putIfAbsent(system.agent(), api.put(SETTINGS).json(settings));
-        api.put(SETTINGS)
-                .json(settings.deepCopy().put("ServerStabilizationTime", "0s"))
-                .send();
+        Help.give(
+                cluster.timeline(),
+                "let " + system.agent().title() + " give votes at once during the reset",
+                api.put(SETTINGS).json(settings.deepCopy().put("ServerStabilizationTime", "0s"))::send);
         // Until it has joined again, it knows no leader, and would hold a call of the reset for up to 10 s.
         cluster.askServersOtherThan(away.get(0));
     }

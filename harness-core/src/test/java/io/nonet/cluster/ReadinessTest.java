@@ -138,7 +138,7 @@ class ReadinessTest {
     void nobodyJoinsIfAllSeeEachOther() {
         seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
 
-        assertThat(Readiness.rejoin(system)).isEmpty();
+        assertThat(Gossip.of(system).rejoin()).isEmpty();
         assertThat(Readiness.gossipProblems(system)).isEmpty();
         assertThat(joined).isEmpty();
     }
@@ -149,7 +149,7 @@ class ReadinessTest {
 
         assertThat(Readiness.gossipProblems(system))
                 .containsExactly("consul-0 sees 1 of 3 Consul members alive: [consul-0]");
-        assertThat(Readiness.rejoin(system)).contains("consul-0");
+        assertThat(Gossip.of(system).rejoin()).contains("consul-0");
         assertThat(joined).contains("consul-0>consul-1", "consul-0>consul-2");
     }
 
@@ -157,7 +157,7 @@ class ReadinessTest {
     void anAgentThatOneMemberDoesNotSeeJoinsAgain() {
         seen = Map.of("consul-0", ALL, "consul-1", List.of("consul-1", "consul-2"), "consul-2", ALL);
 
-        assertThat(Readiness.rejoin(system)).containsExactly("consul-0", "consul-1");
+        assertThat(Gossip.of(system).rejoin()).containsExactly("consul-0", "consul-1");
         assertThat(joined).contains("consul-0>consul-1").doesNotContain("consul-2>consul-0");
     }
 
@@ -166,7 +166,7 @@ class ReadinessTest {
         List<String> without = List.of("consul-1", "consul-2");
         seen = Map.of("consul-1", without, "consul-2", without);
 
-        assertThat(Readiness.rejoin(system)).containsExactly("consul-1", "consul-2");
+        assertThat(Gossip.of(system).rejoin()).containsExactly("consul-1", "consul-2");
     }
 
     private static List<String> problems(boolean healthy, int tolerance, ServerHealth... servers) {

@@ -121,13 +121,20 @@ public record DisconnectedClientScenario(Cluster cluster, Story story) implement
             premise(
                     "the old task still runs on the disconnected client",
                     () -> assertThat(taskProcesses(List.of(client))).isEqualTo(numbers(Stream.of(oldTask))));
-            heal(job, cut, stopped);
+            heal(job, cut, afterLongSilence(stopped));
         }
         check("Nomad wants each task to run once", () -> assertThat(numbers(job.allocations().stream()
                         .filter(allocation -> allocation.desiredStatus().equals("run"))))
                 .isEqualTo(EACH_ONCE));
         check("Nomad handled the " + status + " task correctly", () -> checkOldTask.accept(read(oldTask)));
         awaitReady();
+    }
+
+    /** A client whose heartbeat is over 30 s late retries only every 30 to 60 s. Slower timers make the fault last that long. */
+    private Bound afterLongSilence(Bound usual) {
+        return cluster.nomadSystem().timers().clientGivenUp().toSeconds() <= 30
+                ? usual
+                : new Bound(usual.limit() + 60, "s", usual.formula() + " + 60 s between late heartbeats");
     }
 
     private void heal(RunningJob job, Injection cut, Bound bound) {

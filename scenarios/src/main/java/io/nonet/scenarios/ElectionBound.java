@@ -1,5 +1,6 @@
 package io.nonet.scenarios;
 
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.Bound;
 import java.time.Duration;
 
@@ -24,7 +25,7 @@ import java.time.Duration;
  */
 public final class ElectionBound {
     /** The most rounds of one election. Each round has its own term. */
-    static final int ROUNDS = 5;
+    static final int ROUNDS = AgentTimers.ELECTION_ROUNDS;
 
     private ElectionBound() {}
 
@@ -79,10 +80,18 @@ public final class ElectionBound {
      *
      * <p>Consul's autopilot removes a server from Raft's peers when gossip reports it as failed. The server votes, and knows a leader, only
      * once gossip has reconnected to it. {@code hashicorp/serf} tries that every {@code ReconnectInterval}, 30 s ({@code DefaultConfig} in
-     * {@code serf/config.go}). Meanwhile the server was a candidate in ever later terms, which then causes an election.
+     * {@code serf/config.go}). An attempt from before the end may first run into memberlist's {@code TCPTimeout}. If autopilot
+     * removes the server just after its return, the leader adds it when it next compares Raft with gossip. Meanwhile the server was a
+     * candidate in ever later terms, which then causes an election.
      */
     static Bound rejoin(int raftMultiplier) {
         Bound election = electionTime(raftMultiplier);
-        return new Bound(30 + election.limit(), "s", "Serf's reconnect interval 30 s + " + election.formula());
+        long reconnect = AgentTimers.RECONNECT_INTERVAL.toSeconds();
+        long reconcile = AgentTimers.RECONCILE_INTERVAL.toSeconds();
+        return new Bound(
+                10 + reconnect + reconcile + election.limit(),
+                "s",
+                "TCP timeout 10 s + Serf's reconnect interval %d s + the leader's reconcile interval %d s + %s"
+                        .formatted(reconnect, reconcile, election.formula()));
     }
 }

@@ -1,8 +1,8 @@
 package io.nonet.scenarios;
 
 import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.observe.Bound;
-import io.nonet.topology.Agent;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -21,8 +21,9 @@ public record GossipSettings(Duration probeInterval, int suspicionMultiplier) {
     public static final GossipSettings WAN = new GossipSettings(Duration.ofSeconds(5), 6);
 
     /** The longest time until gossip among a system's agents reports an unreachable member as failed. */
-    static Bound failureSeen(AgentSystem system) {
-        GossipSettings settings = system.agent() == Agent.CONSUL ? LAN : WAN;
+    public static Bound failureSeen(AgentSystem system) {
+        AgentTimers timers = system.timers(system.gossiping());
+        GossipSettings settings = new GossipSettings(timers.probeInterval(), timers.suspicionMultiplier());
         return settings.failureSeen(system.gossiping().size());
     }
 
@@ -41,10 +42,10 @@ public record GossipSettings(Duration probeInterval, int suspicionMultiplier) {
                 "s",
                 String.format(
                         Locale.ROOT,
-                        "a round of probes of %d others + suspicion multiplier %d × scale %.2f, × probe interval %.0f s",
+                        "a round of probes of %d others + suspicion multiplier %d × scale %.2f, × probe interval %s s",
                         members - 1,
                         suspicionMultiplier,
                         scale,
-                        interval));
+                        AgentTimers.seconds(probeInterval)));
     }
 }

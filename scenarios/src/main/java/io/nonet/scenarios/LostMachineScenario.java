@@ -7,10 +7,12 @@ import io.nonet.chaos.MachineFault;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
+import io.nonet.observe.Bound;
 import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One of three machines loses power, and with it a Consul server, a Nomad server and a third of the tasks. Both systems keep a
  * quorum. How soon the tasks run elsewhere depends on whether the machine led Nomad: a new leader has not heard
- * from any client, and gives each {@code failover_heartbeat_ttl}, five minutes ({@code initializeHeartbeatTimers} in
+ * from any client, and gives each {@code failover_heartbeat_ttl}, by default five minutes ({@code initializeHeartbeatTimers} in
  * {@code nomad/heartbeat.go} of Nomad 1.6.3).
  */
 @NonetTest(layout = "three")
@@ -46,15 +48,14 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
         RunningJob job = runOnEachMachine();
         Replacement replacement = Replacement.expected(cluster, story);
         NodeSpec lost = without(leader(cluster.nomadSystem()), clients()).get(0);
+        Bound bound = Replacement.bySameLeader(cluster.nomadSystem().timers(), Duration.ZERO);
         replacement.awaitHeartbeats(List.of(lost));
         lose(lost, injection -> {
             step(
                     "wait until all tasks run on the other machines",
-                    await(
-                            "replaced tasks",
-                            Replacement.bySameLeader(Duration.ZERO).twice()),
+                    await("replaced tasks", bound.twice()),
                     () -> assertThat(nodes(job)).hasSize(COUNT).doesNotContain(lost.name()));
-            measure("time-to-replacement", since(injection.orderedAt()), Replacement.bySameLeader(Duration.ZERO));
+            measure("time-to-replacement", since(injection.orderedAt()), bound);
         });
         checkCount(job);
     }
@@ -64,8 +65,12 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
     void theLeadersMachineIsLost() {
         RunningJob job = runOnEachMachine();
         NodeSpec lost = leader(cluster.nomadSystem());
+        AgentTimers timers = cluster.nomadSystem().timers();
         Duration usual = Duration.ofSeconds(
-                Math.round(Replacement.bySameLeader(Duration.ZERO).limit()));
+                Math.round(Replacement.bySameLeader(timers, Duration.ZERO).limit()));
+        premise(
+                "failover_heartbeat_ttl is longer than a replacement usually takes",
+                () -> assertThat(timers.failoverHeartbeatTtl()).isGreaterThan(usual));
         lose(lost, injection -> {
             step(
                     "wait for as long as a replacement usually takes at most",
@@ -103,7 +108,10 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
             }
             check(
                     "Consul reports the machine as failed",
-                    await("a failed member", WorkloadStory.GET_HEALTHY),
+                    await(
+                            "a failed member",
+                            WorkloadStory.GET_HEALTHY.plus(
+                                    cluster.consulSystem().timers().slack())),
                     () -> assertThat(cluster.consulSystem().members(others.get(0)))
                             .noneMatch(member -> member.name().equals(lost.name()) && member.isAlive()));
             meanwhile.accept(injection);

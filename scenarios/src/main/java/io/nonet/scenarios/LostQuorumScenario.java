@@ -11,6 +11,7 @@ import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
+import io.nonet.observe.internal.Help;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.topology.NodeSpec;
@@ -74,7 +75,7 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
             raft.checkNoLeader(connected);
             raft.checkNothingAcknowledged(connected);
             raft.checkNoLeader(system.servers());
-            raft.healNetwork(cut, otherVoter);
+            raft.healNetwork(cut);
         }
         awaitReady();
         check("all servers have a vote again", () -> assertThat(names(system, raft.leader(), RaftServer::voter))
@@ -96,11 +97,16 @@ public record LostQuorumScenario(Cluster cluster, Story story) implements Cluste
             step("heal the network", cut::heal);
             step("wait until all links work again", cut::awaitHealed);
         }
-        // Gossip would do this within 30 s.
-        step("have the follower join the other servers again", () -> raft.joinAgain(removed));
-        premise("the follower is back without a vote", await("a follower without a vote", SOON), () -> assertThat(
-                        names(system, system.leader(), server -> !server.voter()))
-                .containsExactly(removed.name()));
+        // It only sets the scene for the second fault. Gossip would do this within 30 s.
+        Help.give(
+                cluster.timeline(),
+                "make " + removed.name() + " join the leader again",
+                () -> system.join(removed, leader));
+        premise(
+                "the follower is back without a vote",
+                await("a follower without a vote", raft.soon()),
+                () -> assertThat(names(system, system.leader(), server -> !server.voter()))
+                        .containsExactly(removed.name()));
         return raft.leader();
     }
 

@@ -108,7 +108,7 @@ public record PartitionScenario(Cluster cluster, Story story) implements Cluster
             raft.awaitWrites("during the fault", traffic, now());
             raft.checkSameLeader(leader, term, majority);
             raft.checkNoWriteFailed(traffic, cut);
-            raft.recordLeader(raft.healNetwork(cut, follower));
+            raft.recordLeader(raft.healNetwork(cut));
         });
     }
 }

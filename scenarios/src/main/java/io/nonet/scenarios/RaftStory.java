@@ -8,6 +8,7 @@ import io.nonet.chaos.Fault;
 import io.nonet.chaos.Injection;
 import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Partition;
+import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.TimingError;
@@ -48,11 +49,6 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     private static final int ENOUGH_WRITES = 20;
     /** For each server that is cut off. An attempt ends with a refusal or a timeout. */
     private static final int ENOUGH_ATTEMPTS = 5;
-    /**
-     * Consul's autopilot may remove a server just after its return, because gossip had reported it as failed. The leader sends it log
-     * entries again only once gossip has reconnected to it, which gossip tries every 30 s.
-     */
-    private static final Duration CAUGHT_UP_WITHIN = SOON.plusSeconds(30);
 
     public static RaftStory consul(Cluster cluster, Story story) {
         return new RaftStory(cluster, story, cluster.consulSystem());
@@ -64,6 +60,8 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
 
     /** Finds the leader that all servers agree on, as a step. */
     public NodeSpec leader() {
+        // Read now, so that no measurement during a fault has to ask the agents.
+        var unused = system.timers();
         return leader(system);
     }
 
@@ -97,7 +95,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     public void awaitCaughtUp(NodeSpec server, long index) {
         step(
                 "wait until " + server.name() + " has caught up",
-                await(server.name() + " caught up", RESTARTS_WITHIN),
+                await(
+                        server.name() + " caught up",
+                        RESTARTS_WITHIN.plus(system.timers().slack())),
                 () -> assertThat(system.raft(server).appliedIndex()).isGreaterThanOrEqualTo(index));
     }
 
@@ -112,7 +112,18 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     int raftMultiplier() {
-        return cluster.topology().raftMultiplier();
+        return system.timers().raftMultiplier();
+    }
+
+    /** For what needs an election or two, but no gossip. */
+    Duration soon() {
+        return SOON.multipliedBy(raftMultiplier());
+    }
+
+    /** For a server that was away, and that autopilot may have removed, to get the leader's log. */
+    private Duration toCatchUp() {
+        return Duration.ofSeconds((long) ElectionBound.rejoin(raftMultiplier()).limit())
+                .plus(system.timers().retryInterval());
     }
 
     /** The longest time from the leader's death to a new leader, in this cluster. */
@@ -132,9 +143,9 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             try (var injection = inject(description, fault)) {
                 duringFault.accept(injection, traffic);
             }
+            awaitReady();
             checkNoWriteLost(traffic);
         }
-        awaitReady();
     }
 
     /**
@@ -170,13 +181,13 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
                 awaitWrites("by the majority", traffic, elected);
                 measureWriteOutage(traffic, cut, election);
                 duringFault.accept(leader);
-                healNetwork(cut, leader);
+                healNetwork(cut);
             }
             checkBecameFollower(leader);
             step("stop the writes", traffic::close);
+            awaitReady();
             checkNoWriteLost(traffic);
         }
-        awaitReady();
     }
 
     /**
@@ -201,7 +212,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
             // Not each of them: a server that keeps voting for another one never stands itself.
             premise(
                     "the minority stood for election",
-                    await("two elections of " + listed(minority), SOON),
+                    await("two elections of " + listed(minority), soon()),
                     () -> assertThat(minority)
                             .as("twice a candidate")
                             .anyMatch(server -> log(server).holdsPreVotes(term).isPresent()));
@@ -320,7 +331,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     public void checkBecameFollower(NodeSpec oldLeader) {
-        check("the old leader became a follower", await(oldLeader.name() + " is a follower", CAUGHT_UP_WITHIN), () -> {
+        check("the old leader became a follower", await(oldLeader.name() + " is a follower", toCatchUp()), () -> {
             assertThat(system.leader()).as("leader").isNotEqualTo(oldLeader);
             assertThat(system.raft(oldLeader).state())
                     .as("Raft state of %s", oldLeader.name())
@@ -332,7 +343,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     void checkNoLeader(List<NodeSpec> servers) {
         check(
                 "none of " + listed(servers) + " leads",
-                Safety.within(await("no leader among " + listed(servers), SOON), () -> assertThat(servers)
+                Safety.within(await("no leader among " + listed(servers), soon()), () -> assertThat(servers)
                         .extracting(server -> log(server).lastState())
                         .isSubsetOf(Optional.of("follower"), Optional.of("candidate"))));
     }
@@ -382,26 +393,33 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
     }
 
     /**
-     * Heals a network fault, waits until all servers agree on a leader, and returns it.
-     *
-     * @param isolated servers that have to join again, as the others may have removed them
+     * Heals a network fault, waits until all servers agree on a leader by themselves, and returns it. A server that gossip keeps showing as
+     * leaving never gets back into Raft by itself. Then there is no figure, but a warning and Nonet's help.
      */
-    NodeSpec healNetwork(Injection fault, NodeSpec... isolated) {
+    NodeSpec healNetwork(Injection fault) {
+        Bound bound = ElectionBound.rejoin(raftMultiplier());
         long healing = now();
         step("heal the network", fault::heal);
         step("wait until all links work again", fault::awaitHealed);
-        for (NodeSpec server : isolated) {
-            step("have " + server.name() + " join the other servers again", () -> joinAgain(server));
+        Optional<NodeSpec> agreed = step("wait until all servers agree on a leader", () -> await(
+                        "a leader that all servers agree on", bound.twice())
+                .until(
+                        () -> since(healing).toSeconds() > bound.limit() && showsAServerAsLeaving()
+                                ? Optional.<NodeSpec>empty()
+                                : Optional.of(system.leader()),
+                        any -> true));
+        if (agreed.isEmpty()) {
+            awaitReady();
+            return leader();
         }
-        Bound bound = ElectionBound.rejoin(raftMultiplier());
-        NodeSpec leader = awaitAgreedLeader(bound);
         measure("time-to-leader-after-heal", since(healing), bound);
-        return leader;
+        return agreed.get();
     }
 
-    /** Has a server join another one, as {@link io.nonet.cluster.Readiness#recover} does; gossip would usually do so within 30 s. */
-    void joinAgain(NodeSpec server) {
-        system.join(server, without(server, system.servers()).get(0));
+    private boolean showsAServerAsLeaving() {
+        return system.members(system.majorityLeader()).stream()
+                .anyMatch(member -> member.status() == MemberStatus.LEAVING
+                        && names(system.servers()).contains(member.name()));
     }
 
     /** Checks that every server has all acknowledged writes of this traffic, and that all servers have the same data. */
@@ -412,22 +430,23 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         // The first data counts, even if writes are missing. Only calls that fail are repeated: healing closes the
         // connections over which servers forward calls, and Nomad then answers "stream closed".
         check("every acknowledged write is there", () -> {
-            var written = await("a consistent read", SOON)
+            var written = await("a consistent read", soon())
                     .until(() -> WriteTraffic.readAll(cluster, system.agent()), answer -> true);
             requireAll(acknowledged, written);
         });
+        Duration toCatchUp = toCatchUp();
         check("all servers caught up to the same Raft index", this::awaitSameIndex);
         for (NodeSpec server : system.servers()) {
             // Raft counts an entry as applied when it passes it on; the server's state changes a little later.
             check(
                     server.name() + " has every acknowledged write",
                     Safety.within(
-                            await(server.name() + " has applied its log", CAUGHT_UP_WITHIN),
+                            await(server.name() + " has applied its log", toCatchUp),
                             () -> requireAll(acknowledged, readFrom(server))));
         }
         check(
                 "all servers have the same data",
-                Safety.within(await("the same data on all servers", CAUGHT_UP_WITHIN), () -> assertThat(Set.copyOf(
+                Safety.within(await("the same data on all servers", toCatchUp), () -> assertThat(Set.copyOf(
                                 system.servers().stream().map(this::readFrom).toList()))
                         .as("different data sets on the servers")
                         .hasSize(1)));
@@ -448,7 +467,7 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
                 .mapToLong(server -> system.raft(server).lastLogIndex())
                 .max()
                 .orElseThrow();
-        await("the same Raft index on all servers", CAUGHT_UP_WITHIN).untilAsserted(() -> {
+        await("the same Raft index on all servers", toCatchUp()).untilAsserted(() -> {
             Map<String, Long> applied = system.servers().stream()
                     .collect(toMap(NodeSpec::name, server -> system.raft(server).appliedIndex()));
             assertThat(Set.copyOf(applied.values())).as("%s", applied).hasSize(1);

@@ -1,10 +1,12 @@
 package io.nonet.scenarios;
 
+import static io.nonet.cluster.internal.AgentTimers.seconds;
 import static io.nonet.scenarios.workload.Polling.await;
 
 import io.nonet.client.ClientException;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NoAgreedLeaderException;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
 import io.nonet.topology.NodeSpec;
@@ -19,7 +21,7 @@ import org.awaitility.core.ThrowingRunnable;
  *
  * <p>The time limit depends on Nomad's leader. A leader that got a heartbeat from the client gives it up soon after the next one is due. A
  * leader that was elected since then waits for minutes. So this class compares the Raft terms before and after. The bounds follow from the
- * source code of Nomad 1.4.3 and its default settings. They add some time for a busy machine, which runs all nodes on two cores, to schedule
+ * source code of Nomad 1.4.3 and the servers' settings. They add some time for a busy machine, which runs all nodes on two cores, to schedule
  * and start a process.
  */
 public final class Replacement {
@@ -28,12 +30,14 @@ public final class Replacement {
     private final Story story;
     private final Duration rescheduleDelay;
     private final Heartbeats heartbeats;
+    private final AgentTimers timers;
 
     private Replacement(Cluster cluster, Story story, Duration rescheduleDelay) {
         this.cluster = cluster;
         this.story = story;
         this.rescheduleDelay = rescheduleDelay;
         this.heartbeats = new Heartbeats(cluster, story);
+        this.timers = cluster.nomadSystem().timers();
     }
 
     /** Call this before the client is lost: it remembers the leader's term. */
@@ -66,20 +70,20 @@ public final class Replacement {
             return cluster.timeline().since(lostAt);
         });
         Bound bound = heartbeats.awaitTerm() == heartbeats.term()
-                ? bySameLeader(rescheduleDelay)
-                : byNewLeader(rescheduleDelay);
+                ? bySameLeader(timers, rescheduleDelay)
+                : byNewLeader(timers, rescheduleDelay);
         story.measure(measurement, taken, bound);
     }
 
     private void awaitReplaced(String step, ThrowingRunnable replaced) {
         try {
-            await(step, bySameLeader(rescheduleDelay).twice()).untilAsserted(replaced);
+            await(step, bySameLeader(timers, rescheduleDelay).twice()).untilAsserted(replaced);
         } catch (ConditionTimeoutException e) {
             if (!hasNewLeader()) {
                 throw e;
             }
-            Duration rest =
-                    Duration.ofSeconds(Math.round(byNewLeader(rescheduleDelay).limit()));
+            Duration rest = Duration.ofSeconds(
+                    Math.round(byNewLeader(timers, rescheduleDelay).limit()));
             await(step, rest).untilAsserted(replaced);
         }
     }
@@ -100,25 +104,30 @@ public final class Replacement {
      *
      * <p>{@code resetHeartbeatTimer} in {@code nomad/heartbeat.go}: with each heartbeat the leader gives a client 1 to 2 times {@code
      * min_heartbeat_ttl} until the next one (more only with many clients, see {@code max_heartbeats_per_second}). It gives the client up
-     * {@code heartbeat_grace} after that. Both settings are in {@code DefaultConfig} in {@code nomad/config.go}.
+     * {@code heartbeat_grace} after that.
      */
-    static Bound bySameLeader(Duration rescheduleDelay) {
+    static Bound bySameLeader(AgentTimers timers, Duration rescheduleDelay) {
         long delay = rescheduleDelay.toSeconds();
         String delayed = delay == 0 ? "" : " + reschedule delay " + delay + " s";
         return new Bound(
-                2 * 10 + 10 + delay + 5,
+                timers.clientGivenUp().toMillis() / 1e3 + delay + 5,
                 "s",
-                "2 × min_heartbeat_ttl 10 s + heartbeat_grace 10 s" + delayed + " + 5 s for a busy machine");
+                "2 × min_heartbeat_ttl %s s + heartbeat_grace %s s%s + 5 s for a busy machine"
+                        .formatted(seconds(timers.minHeartbeatTtl()), seconds(timers.heartbeatGrace()), delayed));
     }
 
     /**
      * The same if another leader is elected meanwhile, at the latest just before the old one gives the client up.
      *
      * <p>{@code initializeHeartbeatTimers} in {@code nomad/heartbeat.go}: a new leader does not know the time of a client's last heartbeat,
-     * so it gives the client up {@code failover_heartbeat_ttl} of {@code DefaultConfig} after the election.
+     * so it gives the client up {@code failover_heartbeat_ttl} after the election.
      */
-    static Bound byNewLeader(Duration rescheduleDelay) {
-        Bound same = bySameLeader(rescheduleDelay);
-        return new Bound(same.limit() + 300, "s", same.formula() + " + failover_heartbeat_ttl 300 s of a new leader");
+    static Bound byNewLeader(AgentTimers timers, Duration rescheduleDelay) {
+        Bound same = bySameLeader(timers, rescheduleDelay);
+        Duration failover = timers.failoverHeartbeatTtl();
+        return new Bound(
+                same.limit() + failover.toMillis() / 1e3,
+                "s",
+                same.formula() + " + failover_heartbeat_ttl " + seconds(failover) + " s of a new leader");
     }
 }

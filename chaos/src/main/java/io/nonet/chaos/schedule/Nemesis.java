@@ -56,7 +56,7 @@ public final class Nemesis {
     public static Nemesis on(Cluster cluster) {
         return new Nemesis(cluster, Chaos.on(cluster), limit -> {
             try {
-                cluster.readiness().recover(limit);
+                cluster.readiness().heal(limit);
                 return List.of();
             } catch (NotReadyException e) {
                 return e.problems();

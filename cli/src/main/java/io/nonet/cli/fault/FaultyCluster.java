@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -359,10 +360,12 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             say("Other faults are active: " + String.join(", ", others) + ". Not waiting until the cluster is ready.");
             return;
         }
-        long start = cluster.timeline().nanos();
-        readiness.recover(RECOVERY_LIMIT);
-        print(indent + "ready again after "
-                + HumanText.seconds(cluster.timeline().since(start)));
+        print(indent + readyAgain(readiness.heal(RECOVERY_LIMIT)));
+    }
+
+    /** @param took empty if Nonet has helped */
+    public static String readyAgain(Optional<Duration> took) {
+        return "ready again after " + took.map(HumanText::seconds).orElse("help by Nonet");
     }
 
     /** The local address of an agent of each node. In a cluster of an earlier release, its port changes when the machine is started again. */

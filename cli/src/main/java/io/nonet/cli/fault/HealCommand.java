@@ -25,8 +25,9 @@ public final class HealCommand extends ClusterCommand {
 
     @Option(
             names = "--wait",
-            description = "Then wait until the cluster is ready again, for up to 3 minutes, and rejoin agents that have"
-                    + " lost each other. Does not wait while other faults are active.")
+            description =
+                    "Then wait until the cluster is ready again, for up to 3 minutes, or longer with slower timers."
+                            + " Rejoins agents that do not find each other by themselves. Does not wait while other faults are active.")
     private boolean wait;
 
     private final Healer.Commands commands;

@@ -233,13 +233,10 @@ public final class UpgradeCommand extends ClusterCommand {
             terminal.print(node.name() + ": " + agent.title() + " " + version);
             return;
         }
-        cluster.readiness().recover(FaultyCluster.RECOVERY_LIMIT);
-        terminal.print("%s: %s %s, ready again after %s"
-                .formatted(
-                        node.name(),
-                        agent.title(),
-                        version,
-                        HumanText.seconds(cluster.timeline().since(start))));
+        Optional<Duration> took = cluster.readiness()
+                .heal(FaultyCluster.RECOVERY_LIMIT)
+                .map(wait -> cluster.timeline().since(start));
+        terminal.print("%s: %s %s, %s".formatted(node.name(), agent.title(), version, FaultyCluster.readyAgain(took)));
     }
 
     private void interrupted(InterruptHandler handler, Cluster cluster) {

@@ -28,6 +28,7 @@ import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.Help;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.UserShell;
 import io.nonet.reports.model.Words;
@@ -212,9 +213,16 @@ final class TortureRunner implements AutoCloseable {
         handler.blockIfEnding();
         timeline.record(Step.finished(step, timeline.since(start)));
         result.leftovers().forEach(left -> terminal.print("NOT HEALED: " + left));
+        if (result.unready().isEmpty() && Help.wasGivenSince(timeline, start)) {
+            terminal.print("all faults are healed; the cluster was ready again only with Nonet's help");
+            return result;
+        }
         String after = " after " + Words.seconds(result.recovery().toNanos());
         timeline.record(Check.of(
-                "the cluster is ready again within " + FaultyCluster.RECOVERY_LIMIT.toSeconds() + " s",
+                "the cluster is ready again within "
+                        + cluster.readiness()
+                                .withSlack(FaultyCluster.RECOVERY_LIMIT)
+                                .toSeconds() + " s",
                 result.unready().isEmpty(),
                 "no problems",
                 (result.unready().isEmpty() ? "no problems" : String.join("; ", result.unready())) + after));

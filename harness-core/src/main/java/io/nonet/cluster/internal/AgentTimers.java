@@ -1,8 +1,12 @@
 package io.nonet.cluster.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.client.GoDuration;
+import io.nonet.client.Json;
+import io.nonet.client.nomad.SchedulerConfiguration;
 import io.nonet.topology.Agent;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -126,6 +130,17 @@ public final class AgentTimers {
                 .max(Comparator.naturalOrder());
     }
 
+    /** The settings with which Nomad's scheduler begins: {@code default_scheduler_config}, which replaces all defaults. */
+    public SchedulerConfiguration initialScheduler() {
+        if (!(reports.get(0).at("/Server/DefaultSchedulerConfig") instanceof ObjectNode own)) {
+            return SchedulerConfiguration.DEFAULT;
+        }
+        String algorithm = own.path("SchedulerAlgorithm").asText();
+        return Json.convert(
+                own.deepCopy().put("SchedulerAlgorithm", algorithm.isEmpty() ? "binpack" : algorithm),
+                SchedulerConfiguration.class);
+    }
+
     /**
      * How much longer these agents may need to get ready than those of the default cluster, for which it is zero. A server that returns
      * may be missed by gossip, join, cause a second election, and wait for its vote; a client's old registration must expire.
@@ -144,6 +159,11 @@ public final class AgentTimers {
                                 : clientGivenUp().minusSeconds(30))
                 .filter(more -> !more.isNegative())
                 .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** A timer for the formula of a bound, such as {@code 10} or {@code 0.5}. */
+    public static String seconds(Duration timer) {
+        return BigDecimal.valueOf(timer.toMillis(), 3).stripTrailingZeros().toPlainString();
     }
 
     private int largest(String pointer, int byDefault) {

@@ -2,6 +2,7 @@ package io.nonet.observe.internal;
 
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
+import java.util.Optional;
 
 /**
  * What Nonet does for a cluster that would do it late by itself, or never, such as a join after a partition. Nobody does that in
@@ -12,6 +13,12 @@ public final class Help {
     public static final String STEP_ID = "nonet-help";
 
     private Help() {}
+
+    /** Whether Nonet has helped since this moment of the timeline. A figure about that time is not the cluster's own. */
+    public static boolean wasGivenSince(Timeline timeline, long nanos) {
+        return timeline.snapshot().between(nanos, Long.MAX_VALUE).values(Step.class).stream()
+                .anyMatch(step -> step.id().equals(Optional.of(STEP_ID)));
+    }
 
     /**
      * Helps, as a step of the run.

@@ -96,9 +96,9 @@ public interface ClusterStory {
         return step("run job " + job.id(), () -> RunningJob.run(cluster(), job));
     }
 
-    /** Waits until the cluster is ready. Makes agents that have lost each other join again. */
+    /** Waits until the cluster is ready. Nonet helps only if it does not heal by itself, and then warns. */
     default void awaitReady() {
-        step("wait until the cluster is ready", () -> cluster().readiness().recover(Polling.READY_AGAIN));
+        step("wait until the cluster is ready", () -> cluster().readiness().heal(Polling.READY_AGAIN));
     }
 
     /** This moment of the timeline, in nanoseconds. */

@@ -6,6 +6,7 @@ import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.StepKind;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.Help;
 import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
 import io.nonet.reports.model.RunReport.Failure;
@@ -173,7 +174,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
 
     private static void steps(RunReport run, List<String> story) {
         List<String> steps = run.stepTimes().stream()
-                .filter(time -> time.is(StepKind.ACTION) && time.nanos() > 0)
+                .filter(time -> time.is(StepKind.ACTION) && time.nanos() > 0 && !isHelp(time))
                 .map(time -> Words.shortened(time.name(), MAX_STEP_LENGTH))
                 .distinct()
                 .toList();
@@ -273,6 +274,18 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .filter(time -> time.is(StepKind.WARNING))
                 .limit(MAX_WARNINGS)
                 .forEach(time -> story.add(sentence(time.name())));
+        List<String> help = run.stepTimes().stream()
+                .filter(Narrative::isHelp)
+                .map(RunReport.StepTime::name)
+                .distinct()
+                .toList();
+        if (!help.isEmpty()) {
+            story.add(sentence(help.get(0) + (help.size() > 1 ? "; and " + (help.size() - 1) + " more" : "")));
+        }
+    }
+
+    private static boolean isHelp(RunReport.StepTime time) {
+        return time.id().filter(Help.STEP_ID::equals).isPresent();
     }
 
     private static String reason(RunReport run, String outcome) {

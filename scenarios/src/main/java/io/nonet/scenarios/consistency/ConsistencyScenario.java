@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 public record ConsistencyScenario(Cluster cluster, Story story, Random random) implements ClusterStory {
     /** For each mode before, during and after the fault; fewer successful calls would prove nothing. */
     private static final long ENOUGH_CALLS = 20;
-    /** Longer than an election, and longer than the lease of an old leader. */
+    /** Longer than an election, and longer than the lease of an old leader, at a Raft multiplier of 1. */
     private static final Duration FAULT_TIME = Duration.ofSeconds(8);
 
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(40);
@@ -77,7 +77,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
                     .ifPresentOrElse(
                             fault -> injectAndHeal("cause the fault: " + disturbance, fault, workload),
                             () -> restartAll(raft, workload));
-            step("wait until the cluster is ready", () -> cluster.readiness().recover(READY_AGAIN));
+            step("wait until the cluster is ready", () -> cluster.readiness().heal(READY_AGAIN));
             awaitCalls(workload, "after the fault", now());
         } catch (RuntimeException | AssertionError late) {
             // The calls so far may have shown something worse.
@@ -114,11 +114,13 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
     }
 
     private void injectAndHeal(String description, Fault fault, RunningWorkload workload) {
+        Duration time = FAULT_TIME.multipliedBy(cluster.consulSystem().timers().raftMultiplier());
         try (var injection = inject(description, fault)) {
             premise("the fault took effect", injection::awaitEffect);
             long effectiveSince = now();
-            step("keep the fault for " + FAULT_TIME.toSeconds() + " s", () -> await("the end of the fault", WAIT_LIMIT)
-                    .until(() -> now() - effectiveSince > FAULT_TIME.toNanos()));
+            step("keep the fault for " + time.toSeconds() + " s", () -> await(
+                            "the end of the fault", time.plus(WAIT_LIMIT))
+                    .until(() -> now() - effectiveSince > time.toNanos()));
             awaitCalls(workload, "during the fault", effectiveSince);
             step("heal the fault", injection::heal);
             step("wait until the fault is gone", injection::awaitHealed);
@@ -143,7 +145,10 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
             story.enoughSince(
                     since,
                     "at least " + ENOUGH_CALLS + " calls in mode " + label(mode) + " succeeded " + when,
-                    () -> await(ENOUGH_CALLS + " successful calls", WAIT_LIMIT)
+                    () -> await(
+                                    ENOUGH_CALLS + " successful calls",
+                                    WAIT_LIMIT.plus(
+                                            cluster.consulSystem().timers().slack()))
                             .untilAsserted(() -> assertThat(workload.acknowledgedSince(keys(workload, mode), since))
                                     .isGreaterThanOrEqualTo(ENOUGH_CALLS)));
         }
@@ -207,7 +212,7 @@ public record ConsistencyScenario(Cluster cluster, Story story, Random random) i
             premise("the agent runs as a new process", restart::awaitEffect);
         }
         raft.awaitCaughtUp(server, leaderIndex);
-        step("wait until all servers are healthy", () -> cluster.readiness().recover(READY_AGAIN));
+        step("wait until all servers are healthy", () -> cluster.readiness().heal(READY_AGAIN));
     }
 
     /** The faults of Consul's servers during which clients read and write. */

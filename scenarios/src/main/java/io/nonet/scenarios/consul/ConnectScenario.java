@@ -83,7 +83,13 @@ public record ConnectScenario(Cluster cluster, Story story) implements ClusterSt
                 premise("the fault took effect", cut::awaitEffect);
                 premise(
                         "no server knows a leader for " + WITHOUT_LEADER.toSeconds() + " s",
-                        await("no leader", SOON.plus(WITHOUT_LEADER)).during(WITHOUT_LEADER),
+                        await(
+                                        "no leader",
+                                        SOON.plus(WITHOUT_LEADER)
+                                                .plus(cluster.consulSystem()
+                                                        .timers()
+                                                        .slack()))
+                                .during(WITHOUT_LEADER),
                         () -> assertThat(servers).allMatch(server -> cluster.consul(server)
                                 .with(Consistency.STALE)
                                 .status()

@@ -146,7 +146,7 @@ public record LostAgentScenario(Cluster cluster, Story story) implements Cluster
      * which runs all nodes on two cores, covers passing the change on to the servers.
      */
     private Bound failureSeen() {
-        Bound gossip = GossipSettings.LAN.failureSeen(cluster.topology().nodes().size());
+        Bound gossip = GossipSettings.failureSeen(cluster.consulSystem());
         return new Bound(gossip.limit() + 5, "s", gossip.formula() + " + 5 s for a busy machine");
     }
 }

@@ -9,6 +9,7 @@ import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
+import io.nonet.observe.internal.Help;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.workload.ClusterStory;
 import io.nonet.scenarios.workload.Polling;
@@ -46,6 +47,8 @@ final class Drill implements ClusterStory, AutoCloseable {
     private final Story story;
     private final Map<Agent, WriteTraffic> writes = new EnumMap<>(Agent.class);
     private final ServiceTraffic requests;
+    private final long start;
+    private final Duration limit;
 
     /** What a procedure may cost. */
     enum Loss {
@@ -61,6 +64,8 @@ final class Drill implements ClusterStory, AutoCloseable {
     Drill(Cluster cluster, Story story) {
         this.cluster = cluster;
         this.story = story;
+        this.limit = cluster.readiness().withSlack(Polling.READY_AGAIN);
+        this.start = cluster.timeline().nanos();
         this.web = run(shipped("web"));
         premise("its instances are healthy", await("healthy instances", WorkloadStory.GET_HEALTHY), () -> assertThat(
                         web.healthy())
@@ -105,7 +110,7 @@ final class Drill implements ClusterStory, AutoCloseable {
     }
 
     private void awaitLoad(long since) {
-        await("writes and answers", Polling.READY_AGAIN).untilAsserted(() -> {
+        await("writes and answers", limit).untilAsserted(() -> {
             writes.forEach((agent, own) -> assertThat(own.acknowledgedSince(since))
                     .as("writes that %s has acknowledged", agent.title())
                     .isGreaterThanOrEqualTo(ENOUGH_WRITES));
@@ -115,7 +120,7 @@ final class Drill implements ClusterStory, AutoCloseable {
 
     /** Checks that the procedure has reached its goal. */
     void reached(String goal, ThrowingRunnable assertion) {
-        check(goal, await(goal, Polling.READY_AGAIN), assertion);
+        check(goal, await(goal, limit), assertion);
     }
 
     /**
@@ -152,6 +157,10 @@ final class Drill implements ClusterStory, AutoCloseable {
         long since = now();
         check("clients write again, and their requests are answered", () -> awaitLoad(since));
         step("stop the clients", this::close);
+        boolean isUnaided = !Help.wasGivenSince(cluster.timeline(), start);
+        if (!isUnaided) {
+            story.warn("The outage is not measured, since Nonet's help may have shortened it.");
+        }
         writes.forEach((agent, own) -> {
             Map<String, String> lost = new HashMap<>(own.acknowledged());
             lost.entrySet()
@@ -160,14 +169,18 @@ final class Drill implements ClusterStory, AutoCloseable {
                             .entrySet());
             measure(agent.label() + "-acknowledged-writes", own.acknowledged().size(), "writes");
             measure(agent.label() + "-lost-writes", lost.size(), "writes");
-            measure(agent.label() + "-write-outage", own.longestGapAfter(0).toNanos() / 1e9, "s");
+            if (isUnaided) {
+                measure(agent.label() + "-write-outage", own.longestGapAfter(0).toNanos() / 1e9, "s");
+            }
             if (allowed != Loss.WRITES) {
                 check(agent.title() + " has every write that it acknowledged", () -> assertThat(lost)
                         .isEmpty());
             }
         });
         measure("requests", requests.requests().size(), "requests");
-        measure("failed-requests", requests.failures().size(), "requests");
+        if (isUnaided) {
+            measure("failed-requests", requests.failures().size(), "requests");
+        }
         if (allowed == Loss.NOTHING) {
             check("no request failed", TimingError.unless(() -> assertThat(requests.failures())
                     .isEmpty()));

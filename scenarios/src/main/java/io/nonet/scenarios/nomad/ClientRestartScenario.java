@@ -8,6 +8,7 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.client.consul.ServiceInstance;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
 import io.nonet.junit.Story;
@@ -35,11 +36,7 @@ import org.junit.jupiter.api.Test;
         summary = "A service's only task outlasts a restart of its client's Nomad agent.",
         typicalSeconds = 15)
 public record ClientRestartScenario(Cluster cluster, Story story) implements ClusterStory {
-    /**
-     * {@code heartbeat_grace}, {@code DefaultConfig} in {@code nomad/config.go} of Nomad 1.4.3; 1.6.1 was seen to wait as long. If the
-     * client's next heartbeat is due just when its agent stops, Nomad's leader replaces its tasks after this time.
-     */
-    private static final Bound MAX_DOWNTIME = new Bound(10, "s", "heartbeat_grace 10 s");
+
     /** Long enough for an agent that does not find its tasks to stop or replace them. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(5);
 
@@ -73,12 +70,15 @@ public record ClientRestartScenario(Cluster cluster, Story story) implements Clu
     }
 
     private void restartAgent(NodeSpec client, ServiceTraffic traffic) {
+        // If a heartbeat is due just when the agent stops, Nomad's leader replaces its tasks after this time.
+        Duration grace = cluster.nomadSystem().timers().heartbeatGrace();
+        Bound bound = new Bound(grace.toMillis() / 1e3, "s", "heartbeat_grace " + AgentTimers.seconds(grace) + " s");
         ProcessFault fault = new ProcessFault(client.name(), Service.NOMAD, Action.RESTART);
         try (var restart = inject("restart the Nomad agent of " + client.name(), fault)) {
             long down = now();
             premise("the agent runs as a new process", restart::awaitEffect);
             long up = now();
-            measure("time-without-agent", Duration.ofNanos(up - restart.orderedAt()), MAX_DOWNTIME);
+            measure("time-without-agent", Duration.ofNanos(up - restart.orderedAt()), bound);
             premise("clients sent requests while there was no agent", () -> assertThat(traffic.requests())
                     .anyMatch(request -> request.startNanos() > down && request.startNanos() < up));
         }

@@ -1,0 +1,100 @@
+package io.nonet.cluster;
+
+import static io.nonet.client.internal.JsonNodes.valuesOf;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nonet.client.ClientException;
+import io.nonet.observe.internal.Help;
+import java.time.Duration;
+import java.util.List;
+
+/** Nonet's {@link Help} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
+final class RecoveryHelp implements Runnable {
+    /** An agent that really leaves has ended by then: {@code gracefulTimeout} of Consul's agent, which is longer than Nomad's. */
+    private static final Duration LONGEST_LEAVE = Duration.ofSeconds(15);
+
+    private final Cluster cluster;
+    private final Duration patience;
+    private final long start;
+    private long lastHopeful;
+    private boolean joins;
+
+    /** @param patience for how long gossip is left to itself, unless it is stuck */
+    RecoveryHelp(Cluster cluster, Duration patience) {
+        this.cluster = cluster;
+        this.patience = patience;
+        this.start = cluster.timeline().nanos();
+        this.lastHopeful = start;
+        this.joins = patience.isZero();
+    }
+
+    @Override
+    public void run() {
+        List<Gossip> broken = cluster.systems().stream()
+                .map(Gossip::of)
+                .filter(gossip -> !gossip.lost().isEmpty())
+                .toList();
+        if (broken.isEmpty() || !broken.stream().allMatch(Gossip::missesOnlyLeaving)) {
+            lastHopeful = cluster.timeline().nanos();
+        }
+        for (Gossip gossip : broken) {
+            joins = joins || giveUpOn(gossip);
+            if (joins) {
+                Help.give(
+                        cluster.timeline(),
+                        "make " + gossip.lostInWords() + " join "
+                                + gossip.system().agent().title() + " again",
+                        gossip::rejoin);
+            }
+        }
+        endShutdownDrains();
+    }
+
+    /** Whether to wait no longer. Warns if so. */
+    private boolean giveUpOn(Gossip gossip) {
+        boolean isStuck = cluster.timeline().since(lastHopeful).compareTo(LONGEST_LEAVE) > 0;
+        Duration waited = cluster.timeline().since(start);
+        if (!isStuck && waited.compareTo(patience) < 0) {
+            return false;
+        }
+        new Procedure(cluster)
+                .warn("%s did not heal by itself within %d s: %s. Nonet makes the agents join again."
+                        .formatted(
+                                gossip.system().agent().title(),
+                                waited.toSeconds(),
+                                isStuck
+                                        ? "gossip keeps showing a member as leaving"
+                                        : gossip.lostInWords() + " miss each other in gossip"));
+        return true;
+    }
+
+    /** Makes those clients eligible that {@code drain_on_shutdown} has drained. Nomad 1.6 leaves that to the operator. */
+    void endShutdownDrains() {
+        AgentSystem nomad = cluster.nomadSystem();
+        try {
+            List<JsonNode> drained = valuesOf(cluster.reports().clients())
+                    .filter(RecoveryHelp::isDrainedByShutdown)
+                    .toList();
+            for (JsonNode client : drained) {
+                String name = client.path("Name").asText();
+                if (nomad.agents().stream().anyMatch(node -> node.name().equals(name) && nomad.answers(node))) {
+                    new Procedure(cluster)
+                            .warn(name
+                                    + " stays ineligible after its drain_on_shutdown. Nonet makes it eligible again.");
+                    Help.give(cluster.timeline(), "make " + name + " eligible again", () -> cluster.nomad()
+                            .nodes()
+                            .setEligible(client.path("ID").asText(), true));
+                }
+            }
+        } catch (ClientException | MachineException e) {
+            // Nomad has no leader yet. The wait says so, or comes here again.
+        }
+    }
+
+    /** The message is that of {@code DrainSelf} in Nomad's {@code client/drain.go}. */
+    private static boolean isDrainedByShutdown(JsonNode client) {
+        return client.at("/LastDrain/Meta/message").asText().equals("shutting down")
+                && !client.path("Drain").asBoolean()
+                && client.path("SchedulingEligibility").asText().equals("ineligible");
+    }
+}
