@@ -13,6 +13,7 @@ import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.Help;
 import io.nonet.reports.TestingRun;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -237,6 +238,16 @@ class NarrativeTest {
                 .contains(
                         "30 steps: s0; s1; s2; s3; s4; s5; s6; s7; s8; s9; and 20 more.",
                         "27 more faults were injected.");
+    }
+
+    @Test
+    void tellsNonetsHelpApartFromTheSteps() {
+        Duration took = Duration.ofSeconds(1);
+        TestingRun run = new TestingRun()
+                .at(1, Step.finished("make a join", took).withId(Help.STEP_ID))
+                .at(2, Step.finished("write", took));
+
+        assertThat(tell(run).story()).containsExactly("1 step: write.", "Make a join.");
     }
 
     @Test
