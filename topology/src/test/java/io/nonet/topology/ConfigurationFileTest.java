@@ -50,7 +50,7 @@ class ConfigurationFileTest {
                 "CONSUL | ports \"https\" { a = 1 }                   | 1 | ports",
                 "CONSUL | \\n\\n\"ports\" = { }                       | 3 | ports",
                 "CONSUL | {\\n\"log_level\": \"x\",\\n\"Encrypt\": 1} | 3 | Encrypt",
-                "CONSUL | performance {\\n raft_multiplier = 5 }      | 2 | performance.raft_multiplier",
+                "CONSUL | acl {\\n default_policy = \"deny\" }          | 2 | acl.default_policy",
                 "CONSUL | a = [1, {b = 2}, \"]\"] # }\\n tls {}       | 2 | tls",
                 "CONSUL | a = \"${f(\"{x}\")}\" encrypt = 1           | 1 | encrypt",
                 "CONSUL | a = <<-E\\n b = {\\n  E\\nnode_name = 1     | 4 | node_name",
@@ -62,7 +62,29 @@ class ConfigurationFileTest {
     void refusesReservedKeysWithTheirLine(Agent agent, String escaped, int line, String key) {
         assertThatThrownBy(() -> ConfigurationFile.of(agent, "x.hcl", unescaped(escaped)))
                 .isInstanceOf(TopologyException.class)
-                .hasMessageStartingWith("x.hcl:" + line + ": " + key + " ");
+                .hasMessageContaining("x.hcl:" + line + ": " + key + " ");
+    }
+
+    @Test
+    void namesAllRefusedKeysAtOnce() {
+        String text =
+                "data_dir = \"/x\"\nlog_level = \"WARN\"\nclient {\nenabled = true\nserver_join { retry_join = [\"SECRET\"] }\n}";
+
+        assertThatThrownBy(() -> ConfigurationFile.of(Agent.NOMAD, "x.hcl", text))
+                .hasMessageContainingAll("x.hcl:1: data_dir", "x.hcl:4: client.enabled", "x.hcl:5: client.server_join")
+                .hasMessageNotContainingAny("log_level", "SECRET");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CONSUL | performance { raft_multiplier = 5 } leave_on_terminate = true retry_interval = \"9s\"",
+                "NOMAD  | server { raft_multiplier = 2 server_join { retry_max = 3 } } leave_on_interrupt = true",
+                "NOMAD  | consul { client_auto_join = true } client { reserved { reserved_ports = \"22\" } }"
+            })
+    void acceptsBehaviour(Agent agent, String text) {
+        assertThat(ConfigurationFile.of(agent, "x.hcl", text).text()).isEqualTo(text);
     }
 
     @ParameterizedTest

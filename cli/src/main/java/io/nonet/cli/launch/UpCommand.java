@@ -17,13 +17,13 @@ import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -169,9 +169,27 @@ public final class UpCommand extends CliCommand {
     private Topology topology() {
         Topology topology = options.choice().topology();
         TopologyBuilder builder = topology.toBuilder().name(name == null ? topology.name() : name);
-        Map.of(Agent.CONSUL, consulConfig, Agent.NOMAD, nomadConfig)
-                .forEach((agent, files) -> files.forEach(given -> builder.configuration(
-                        ConfigurationFile.read(agent, given, path -> InputFile.text(Path.of(path))))));
+        List<TopologyException> refusals = new ArrayList<>();
+        for (Agent agent : Agent.values()) {
+            for (String given : agent == Agent.CONSUL ? consulConfig : nomadConfig) {
+                try {
+                    builder.configuration(ConfigurationFile.read(agent, given, path -> InputFile.text(Path.of(path))));
+                } catch (TopologyException e) {
+                    refusals.add(e);
+                }
+            }
+        }
+        if (refusals.size() > 1) {
+            throw refusals.get(0)
+                    .about("configuration")
+                    .saying(
+                            refusals.size() + " files cannot be used.",
+                            refusals.stream()
+                                    .flatMap(e -> String.valueOf(e.getMessage()).lines())
+                                    .toList());
+        } else if (!refusals.isEmpty()) {
+            throw refusals.get(0);
+        }
         return builder.build();
     }
 

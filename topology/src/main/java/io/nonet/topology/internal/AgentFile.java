@@ -75,8 +75,10 @@ public record AgentFile(String path, Agent agent, AgentSettings settings) {
         }
         List<AgentFile> files = withAgents(folder, parsed, remarks);
         if (isUnrendered || files.stream().anyMatch(AgentFile::needsRendering)) {
-            placeholders.forEach(
-                    (path, lines) -> lines.forEach(line -> remarks.refuse(Obstacle.TEMPLATE, path + ":" + line)));
+            placeholders.values().removeIf(Set::isEmpty);
+            placeholders.forEach((path, lines) -> remarks.refuse(
+                    Obstacle.TEMPLATE,
+                    lines.stream().map(String::valueOf).collect(Collectors.joining(", ", path + ":", ""))));
         }
         return files;
     }

@@ -29,11 +29,12 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         for (ConfiguredAgent nomad : Stream.concat(
                         nomadServers.stream(), clients(nomads, nomadServers, remarks).stream())
                 .toList()) {
-            // A Consul client in the same folder shows that the folder is not that of one machine.
-            boolean hasOwnClient =
-                    consulClients.stream().anyMatch(client -> client.machine().equals(nomad.machine()));
+            // A folder with the files of a server and of a separate client is not that of one machine.
+            boolean isShared = Stream.concat(
+                            consulClients.stream(), nomad.isServer() ? Stream.empty() : nomadServers.stream())
+                    .anyMatch(other -> other.machine().equals(nomad.machine()));
             Optional<ConfiguredAgent> server = consulServers.stream()
-                    .filter(consul -> !consul.origin().isEmpty() && !hasOwnClient)
+                    .filter(consul -> !consul.origin().isEmpty() && !isShared)
                     .filter(consul ->
                             consul.machine().equals(nomad.machine()) || (consulClients.isEmpty() && nomad.isServer()))
                     .min(Comparator.comparing(consul -> !consul.machine().equals(nomad.machine())));
@@ -92,7 +93,8 @@ record DerivedMachine(Optional<ConfiguredAgent> consul, Optional<ConfiguredAgent
         }
         int ofServers = (int) servers.stream().filter(ConfiguredAgent::isClient).count();
         int each = kinds.size() == 1 ? Math.max(2, USUAL_COUNT - ofServers) : kinds.size() <= 4 ? 2 : 1;
-        remarks.assume(each + " of each kind of Nomad client, since no setting has their number");
+        remarks.assume(each + (kinds.size() == 1 ? " Nomad clients" : " of each kind of Nomad client")
+                + ", since no setting has their number");
         return kinds.stream()
                 .flatMap(kind -> Collections.nCopies(each, kind).stream())
                 .toList();

@@ -79,14 +79,9 @@ final class HonouredSettings {
             }
             Row row = found.get();
             if (row.treatment() == Treatment.REPLACED) {
-                remarks.notes.add(new Note(
-                        Outcome.REPLACED,
-                        setting.place(),
-                        row.isExactly(setting) ? setting.key() : row.key(),
-                        row.detail()));
+                remarks.notes.add(new Note(Outcome.REPLACED, setting.place(), row.nameOf(setting), row.detail()));
             } else if (isMasked(setting)) {
-                remarks.notes.add(new Note(
-                        Outcome.REPLACED, setting.place(), setting.key(), "values that may be secrets or addresses"));
+                remarks.notes.add(new Note(Outcome.REPLACED, setting.place(), setting.key(), "metadata"));
                 if (row.treatment() == Treatment.HONOURED) {
                     honoured.add(setting.with(Form.TEXT, List.of(MASK)));
                 }
@@ -136,9 +131,9 @@ final class HonouredSettings {
                 .toList();
     }
 
-    /** Metadata is free text, which jobs can read. */
+    /** Metadata and labels are free text. Jobs can read the former. */
     private boolean isMasked(AgentSetting setting) {
-        return (setting.isWithin("client.meta") || setting.isWithin("node_meta"))
+        return (setting.isWithin("client.meta") || setting.isWithin("node_meta") || setting.isWithin("ui.label"))
                 && !setting.text().matches("true|false|")
                 && (setting.text().length() > 512
                         || SECRET_NAME.matcher(setting.key()).find()

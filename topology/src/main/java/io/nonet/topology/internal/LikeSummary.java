@@ -1,5 +1,6 @@
 package io.nonet.topology.internal;
 
+import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
@@ -45,7 +46,7 @@ public final class LikeSummary {
                         texts(
                                 notes,
                                 Outcome.REPLACED,
-                                note -> note.detail().matches("nonet|plugins|enterprise|obsolete")
+                                note -> note.detail().matches("nonet|plugins|enterprise|obsolete|metadata")
                                         ? note.key()
                                         : note.detail())));
         add(
@@ -65,6 +66,12 @@ public final class LikeSummary {
                         client -> client.privileged() || !client.capabilities().isEmpty())) {
             lines.add(
                     "warning: these clients allow privileged tasks or more capabilities. In containers, such tasks reach this computer's kernel");
+        }
+        if (topology.nomadNodes().stream()
+                .map(node -> profiles.settings(Agent.NOMAD, node))
+                .anyMatch(own -> own.isOn("leave_on_terminate", false) && !own.isOn("leave_on_interrupt", false))) {
+            lines.add(
+                    "warning: Nomad is stopped with SIGINT, as by the vendor's unit, so it leaves and drains only with leave_on_interrupt");
         }
         return lines.stream().map(LikeSummary::printable).toList();
     }

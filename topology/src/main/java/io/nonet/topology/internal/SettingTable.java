@@ -45,6 +45,16 @@ public final class SettingTable {
             String detail,
             boolean isRefused,
             VersionRange versions) {
+        /** The key with the labels that a setting has for its stars. What is below it may be the site's. */
+        String nameOf(AgentSetting setting) {
+            return pattern.matcher(String.join(BETWEEN, setting.path()))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group()
+                    .replace(BETWEEN, ".");
+        }
+
         boolean isExactly(AgentSetting setting) {
             return pattern.matcher(String.join(BETWEEN, setting.path())).matches();
         }

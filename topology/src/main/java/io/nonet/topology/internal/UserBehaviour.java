@@ -39,6 +39,8 @@ final class UserBehaviour {
                 .collect(Collectors.toCollection(ArrayList::new));
         if (agent == Agent.NOMAD) {
             joinAsTheUser(files, config, own);
+            settings.removeIf(setting ->
+                    setting.isWithin("client.servers") || setting.key().endsWith(".retry_join"));
             // A later file replaces these as a whole, so the user's must have ours, too.
             config.remove("plugin");
             ours.values().filter(setting -> isNeededByPlugin(setting, own)).forEach(settings::add);

@@ -55,7 +55,7 @@ class MachineFilesTest {
 
     @Test
     void nomadNodesGetANomadConfiguration() {
-        assertThat(byPath("nomad-server-0")).hasSize(8).containsKey("/etc/nomad.d/nomad.json");
+        assertThat(byPath("nomad-server-0")).hasSize(9).containsKey("/etc/nomad.d/nomad.json");
         assertThat(byPath("nomad-client-0")).containsKey("/etc/nomad.d/nomad.json");
     }
 
@@ -69,7 +69,7 @@ class MachineFilesTest {
                         || file.path().equals("/etc/nomad.d/nomad.json");
                 assertThat(file.mode())
                         .as(file.path())
-                        .isEqualTo(holdsKey ? 0600 : file.path().endsWith("/run") ? 0755 : 0644);
+                        .isEqualTo(holdsKey ? 0600 : file.path().startsWith("/etc/service/") ? 0755 : 0644);
             }
         }
     }
@@ -164,6 +164,9 @@ class MachineFilesTest {
                 "disable_update_check",
                 "log_level",
                 "performance",
+                "retry_interval",
+                "leave_on_terminate",
+                "leave_on_interrupt",
                 "ui",
                 "client",
                 "server",

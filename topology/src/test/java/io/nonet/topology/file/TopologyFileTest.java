@@ -197,7 +197,7 @@ class TopologyFileTest {
     @Test
     void listsTheKnownKeysForAnUnknownOneAndSuggestsOne() {
         String known = "expected one of the keys name, datacenter, region, subnet, raft-multiplier, versions,"
-                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks, defaults, jobs, exclude";
+                + " consul-servers, nomad-servers, nomad-clients, node-names, drivers, configuration, layout, groups, consul, acl, plain-api, offline, connect, vault, client-disks, like, defaults, jobs, exclude";
 
         assertRefused(
                 "name: x\nconsul-sever: 3",
@@ -393,10 +393,11 @@ class TopologyFileTest {
         assertThatThrownBy(() -> TopologyFile.parse(
                         "staging.yaml", "configuration:\n  nomad: [b.hcl]", named -> "# mine\ntls {}"))
                 .isInstanceOf(TopologyFileException.class)
-                .hasMessageStartingWith("staging.yaml:2:11: configuration.nomad[0]: b.hcl:2: tls ");
+                .hasMessageStartingWith("staging.yaml:2:11: configuration.nomad[0]: b.hcl:2: ")
+                .hasMessageContaining("b.hcl:2: tls ");
         assertThatThrownBy(
                         () -> TopologyFile.parse("staging.yaml", "configuration: {nomad: b.hcl}", named -> "\ntls {}"))
-                .hasMessageStartingWith("staging.yaml:1:24: configuration.nomad: b.hcl:2: tls ");
+                .hasMessageStartingWith("staging.yaml:1:24: configuration.nomad: b.hcl:2: ");
         assertRefused(
                 "configuration: {nomad: [b.hcl]}",
                 "1:25",

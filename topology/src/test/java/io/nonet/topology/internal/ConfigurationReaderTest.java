@@ -1,0 +1,78 @@
+package io.nonet.topology.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentSetting.Form;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConfigurationReaderTest {
+    private static final List<String> PIECES = List.of(
+            "a", "\"", "\\", "${", "{", "}", "[", "]", "\n", " ", "=", "#", "/*", "<<E\n", "E\n", "é", "1", ",", "true",
+            ":");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "plugin \"docker\" { config { pids_limit = 5, allow_caps = [\"a\", \"b\",] } }",
+                "\uFEFFplugin = { docker = { config = {\r\n pids_limit = 5\r\n allow_caps = [\"a\", /* c */ \"b\"] } } }",
+                "{\"plugin\": [{\"docker\": [{\"config\": {\"pids_limit\": 5, \"x\": null, \"allow_caps\": [\"\\u0061\", \"b\"]}}]}]}"
+            })
+    void readsTheSameFromEachWayToWriteIt(String text) {
+        assertThat(values(text))
+                .isEqualTo(Map.of(
+                        "plugin.docker.config.pids_limit",
+                        List.of("5"),
+                        "plugin.docker.config.allow_caps",
+                        List.of("a", "b")));
+    }
+
+    @Test
+    void readsAnyTextThatWasWritten() {
+        Random random = new Random(11);
+        for (int i = 0; i < 2000; i++) {
+            String one = text(random);
+            String other = text(random);
+            String hcl = ConfigurationWriter.write(List.of(
+                    AgentSetting.of("a.b", Form.TEXT, one), AgentSetting.of("plugin.p.c", Form.LIST, other, one)));
+
+            assertThat(values(hcl)).as(hcl).isEqualTo(Map.of("a.b", List.of(one), "plugin.p.c", List.of(other, one)));
+        }
+    }
+
+    @Test
+    void readsAnyFolderOrNamesItsProblem() {
+        Random random = new Random(12);
+        for (int i = 0; i < 1000; i++) {
+            String text = "client { enabled = true\n meta { a = " + text(random) + "\n} }";
+            try {
+                assertThat(Topology.builder()
+                                .like("ours", Map.of("nomad.hcl", text))
+                                .build()
+                                .nomadClients())
+                        .hasSize(3);
+            } catch (TopologyException e) {
+                assertThat(e).as(text).hasMessageContaining("nomad.hcl:");
+            }
+        }
+    }
+
+    private static String text(Random random) {
+        return random.ints(random.nextInt(8), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining());
+    }
+
+    private static Map<String, List<String>> values(String text) {
+        return new AgentSettings(ConfigurationReader.read("x", text))
+                .values()
+                .collect(Collectors.toMap(AgentSetting::key, AgentSetting::values));
+    }
+}
