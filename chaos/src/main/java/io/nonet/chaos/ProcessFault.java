@@ -33,11 +33,11 @@ public record ProcessFault(String node, Service service, Action action) implemen
     public enum Action {
         /** SIGKILL; the service stays down until healed. */
         KILL,
-        /** SIGTERM; the service stays down until healed. */
+        /** As {@link ServiceControl#stop}, usually SIGTERM; the service stays down until healed. */
         STOP,
         /** SIGSTOP: the process is frozen, and its connections stay open. */
         PAUSE,
-        /** SIGTERM and an immediate start; there is nothing to heal. */
+        /** A stop and an immediate start; there is nothing to heal. */
         RESTART;
 
         Fault draw(SeededRandom random, Topology topology) {
@@ -61,9 +61,9 @@ public record ProcessFault(String node, Service service, Action action) implemen
     public String deed() {
         return switch (action) {
             case KILL -> "SIGKILL";
-            case STOP -> "SIGTERM";
+            case STOP -> "graceful stop";
             case PAUSE -> "SIGSTOP";
-            case RESTART -> "SIGTERM and restart";
+            case RESTART -> "graceful stop and restart";
         };
     }
 

@@ -30,7 +30,12 @@ final class RecoveryHelp implements Runnable {
 
     @Override
     public void run() {
-        List<Gossip> broken = cluster.systems().stream()
+        rejoin(cluster.systems());
+        endShutdownDrains();
+    }
+
+    void rejoin(List<AgentSystem> systems) {
+        List<Gossip> broken = systems.stream()
                 .map(Gossip::of)
                 .filter(gossip -> !gossip.lost().isEmpty())
                 .toList();
@@ -47,7 +52,6 @@ final class RecoveryHelp implements Runnable {
                         gossip::rejoin);
             }
         }
-        endShutdownDrains();
     }
 
     /** Whether to wait no longer. Warns if so. */

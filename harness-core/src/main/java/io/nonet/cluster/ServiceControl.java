@@ -10,7 +10,7 @@ public interface ServiceControl {
 
     /**
      * Stops the service with SIGTERM, after 15 s with SIGKILL, and returns once it has ended; it stays down until it is started. Nomad with
-     * {@code drain_on_shutdown} has 90 s, as under systemd.
+     * {@code drain_on_shutdown} has 90 s, as under systemd. In a cluster like the user's, Nomad gets SIGINT.
      */
     void stop(Service service);
 

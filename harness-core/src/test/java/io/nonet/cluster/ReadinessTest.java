@@ -9,18 +9,24 @@ import io.nonet.client.ServerHealth;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
     private static final Topology TOPOLOGY = Topology.nineNodes();
@@ -28,11 +34,14 @@ class ReadinessTest {
 
     private final ConcurrentSkipListSet<String> joined = new ConcurrentSkipListSet<>();
     private Map<String, List<String>> seen = Map.of();
+    private MemberStatus lastSeenByFirst = MemberStatus.ALIVE;
+    private Cluster cluster;
     private AgentSystem system;
 
     @BeforeEach
     void launch(@TempDir Path folder) {
-        system = new GossipingServers(StandingCluster.of(folder, StandingMachine::new));
+        cluster = StandingCluster.of(folder, StandingMachine::new);
+        system = new GossipingServers(cluster);
     }
 
     @Test
@@ -161,6 +170,22 @@ class ReadinessTest {
         assertThat(joined).contains("consul-0>consul-1").doesNotContain("consul-2>consul-0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"FAILED, 59, false", "FAILED, 60, true", "LEAVING, 15, false", "LEAVING, 16, true", "ALIVE, 99, false"})
+    void helpsOnlyOnceGossipHasHadItsTimeOrIsStuck(MemberStatus status, int seconds, boolean helps) {
+        AtomicLong nanos = new AtomicLong();
+        cluster.recordOn(new Timeline(Clock.systemUTC(), nanos::get));
+        seen = Map.of("consul-0", ALL, "consul-1", ALL, "consul-2", ALL);
+        lastSeenByFirst = status;
+        RecoveryHelp help = new RecoveryHelp(cluster, Duration.ofMinutes(1));
+
+        nanos.set(Duration.ofSeconds(seconds).toNanos());
+        help.rejoin(List.of(system));
+
+        assertThat(joined.contains("consul-2>consul-0")).isEqualTo(helps);
+        assertThat(Help.wasGivenSince(cluster.timeline(), 0)).isEqualTo(helps);
+    }
+
     @Test
     void skipsAgentsThatDoNotAnswer() {
         List<String> without = List.of("consul-1", "consul-2");
@@ -200,7 +225,14 @@ class ReadinessTest {
             return Optional.ofNullable(seen.get(node.name()))
                     .orElseThrow(() -> new MachineException(node.name(), "silent"))
                     .stream()
-                    .map(name -> new Member(name, name, 8301, Map.of(), MemberStatus.ALIVE))
+                    .map(name -> new Member(
+                            name,
+                            name,
+                            8301,
+                            Map.of(),
+                            node.name().equals("consul-0") && name.equals("consul-2")
+                                    ? lastSeenByFirst
+                                    : MemberStatus.ALIVE))
                     .toList();
         }
 

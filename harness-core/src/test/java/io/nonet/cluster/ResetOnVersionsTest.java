@@ -6,8 +6,10 @@ import io.nonet.client.TestingAgent;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.internal.Workarounds;
+import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Topology;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -94,7 +96,7 @@ class ResetOnVersionsTest {
     void evaluatesOnlyTheJobsThatNomadSkips(String version, String type, boolean evaluates) {
         AGENT.answers(JOBS.formatted(type)).answers(ALLOCATIONS).answers("{\"EvalID\": \"e\"}");
 
-        new Workarounds(on(version), nomad).evaluateSkippedJobs();
+        new Workarounds(on(version), nomad).evaluateSkippedJobs(new Timeline(Clock.systemUTC(), System::nanoTime));
 
         assertThat(asked().contains("POST /v1/job/j/evaluate?namespace=shop")).isEqualTo(evaluates);
     }

@@ -3,6 +3,8 @@ package io.nonet.cluster.internal;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.NomadClient;
+import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Topology;
 import io.nonet.topology.VersionFacts;
 import java.util.List;
@@ -21,8 +23,8 @@ public record Workarounds(Topology topology, NomadClient nomad) {
         }
     }
 
-    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. */
-    public void evaluateSkippedJobs() {
+    /** Has Nomad evaluate the jobs that it skips when a client goes down, returns, or becomes eligible. That is {@link Help}. */
+    public void evaluateSkippedJobs(Timeline timeline) {
         boolean skipsAny = VersionFacts.SKIPS_EVALUATIONS.holdsIn(topology);
         if (!skipsAny && !VersionFacts.SKIPS_SYSBATCH_EVALUATION.holdsIn(topology)) {
             return;
@@ -36,7 +38,8 @@ public record Workarounds(Topology topology, NomadClient nomad) {
             if (isSkipped
                     && !job.stop()
                     && !own.jobs().history(job.id()).allocations().isEmpty()) {
-                own.jobs().evaluate(job.id());
+                Help.give(timeline, "have Nomad evaluate job " + job.id(), () -> own.jobs()
+                        .evaluate(job.id()));
             }
         }
     }

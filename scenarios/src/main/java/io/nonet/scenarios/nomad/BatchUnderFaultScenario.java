@@ -127,7 +127,7 @@ public record BatchUnderFaultScenario(Cluster cluster, Story story) implements B
                     "time-to-restart-work-elsewhere",
                     down,
                     () -> assertThat(marks().timesBegun(Set.of())).isEqualTo(begun));
-            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
+            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs(cluster.timeline());
             jobsToAwait.get().forEach(job -> awaitEnded(job, UNIT_TIME.plus(KNOWN)));
             check("only interrupted work was started again", () -> assertThat(marks().timesBegun(Set.of()))
                     .isEqualTo(begun));

@@ -81,7 +81,7 @@ public record Drain(Cluster cluster, Story story, NodeSpec node, DrainSpec spec)
     public void end() {
         step("make " + node.name() + " eligible again", () -> {
             nodes().setEligible(id(), true);
-            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs();
+            new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs(cluster.timeline());
         });
         cluster.timeline().record(new NodeState(node.name(), Optional.empty(), State.UP));
     }

@@ -171,7 +171,7 @@ public final class FaultSteps {
 
     /** Call it when a client has returned or become eligible. It takes effect {@link #afterwards}. */
     void evaluateSkippedJobs() {
-        afterwards(() -> new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs());
+        afterwards(() -> new Workarounds(cluster.topology(), cluster.nomad()).evaluateSkippedJobs(cluster.timeline()));
     }
 
     /** Keeps the cluster as it is for as long as the user wants, and until the user's check has run. */

@@ -1,0 +1,90 @@
+package io.nonet.scenarios;
+
+import static io.nonet.scenarios.workload.Polling.READY_AGAIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.ProcessFault;
+import io.nonet.chaos.ProcessFault.Action;
+import io.nonet.client.MemberStatus;
+import io.nonet.cluster.AgentSystem;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Service;
+import io.nonet.junit.NonetExtension;
+import io.nonet.scenarios.workload.Polling;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Agents with timers of their own, which leave and drain when they are stopped. */
+class OwnTimersIT {
+    private static final String CONSUL = """
+            server = true
+            bootstrap_expect = 3
+            retry_join = ["192.0.2.1"]
+            retry_interval = "3s"
+            leave_on_terminate = true
+            performance { raft_multiplier = 3 }
+            autopilot { server_stabilization_time = "4s" }
+            """;
+
+    private static final String NOMAD = """
+            leave_on_interrupt = true
+            server {
+              enabled = true
+              bootstrap_expect = 3
+              raft_multiplier = 2
+              heartbeat_grace = "45s"
+              default_scheduler_config { memory_oversubscription_enabled = true }
+            }
+            client {
+              enabled = true
+              drain_on_shutdown { deadline = "40s" }
+            }
+            """;
+
+    @RegisterExtension
+    static final NonetExtension NONET = NonetExtension.builder()
+            .topology(Topology.builder()
+                    .like("own", Map.of("node/consul.d/consul.hcl", CONSUL, "node/nomad.d/nomad.hcl", NOMAD))
+                    .offline(true)
+                    .build())
+            .build();
+
+    @Test
+    void aStoppedServerLeavesAndReturnsWithoutHelp(Cluster cluster) {
+        AgentSystem consul = cluster.consulSystem();
+        NodeSpec stopped = consul.leader();
+        try (var stop = Chaos.on(cluster).inject(new ProcessFault(stopped, Service.CONSUL, Action.STOP))) {
+            stop.awaitEffect();
+            Polling.await("a member that has left", READY_AGAIN).untilAsserted(() -> assertThat(
+                            cluster.consul().agent().members())
+                    .anyMatch(member -> member.name().equals(stopped.name()) && member.status() == MemberStatus.LEFT));
+            assertThat(consul.timers().raftMultiplier()).isEqualTo(3);
+            assertThat(consul.timers().stabilization()).hasSeconds(4);
+        }
+        assertThat(cluster.readiness().heal(READY_AGAIN)).isPresent();
+    }
+
+    @Test
+    void aClientThatHasDrainedItselfNeedsHelp(Cluster cluster) {
+        AgentSystem nomad = cluster.nomadSystem();
+        assertThat(nomad.timers().raftMultiplier()).isEqualTo(2);
+        assertThat(nomad.timers().heartbeatGrace()).hasSeconds(45);
+        assertThat(nomad.timers().drainDeadline()).contains(Duration.ofSeconds(40));
+
+        nomad.restart(nomad.follower().orElseThrow());
+
+        assertThat(cluster.readiness().heal(READY_AGAIN)).isEmpty();
+    }
+
+    @Test
+    void aResetKeepsTheUsersScheduler(Cluster cluster) {
+        assertThat(cluster.nomadSystem().removeLeftovers()).isEmpty();
+        assertThat(cluster.nomad().operator().schedulerConfiguration().memoryOversubscriptionEnabled())
+                .isTrue();
+    }
+}
