@@ -7,6 +7,7 @@
 @import io.nonet.reports.model.RunReport
 @import io.nonet.reports.model.RunReport.BoundedMeasurement
 @import io.nonet.reports.model.Words
+@import java.util.List
 @param RunReport run
 @param Assets assets
 !{var end = run.endNanos();}
@@ -47,6 +48,9 @@
 <div><dt>Seed</dt><dd>${run.started().seed().get().toString()}</dd></div>
 @endif
 <div><dt>Nodes</dt><dd>${run.started().nodes().size()}</dd></div>
+@if(run.placed().isPresent() && run.placed().get().like().isPresent())
+<div><dt>Agents like</dt><dd><bdi>${run.placed().get().like().get()}</bdi></dd></div>
+@endif
 @for(var version : run.started().versions().entrySet())
 <div><dt>${version.getKey()}</dt><dd>${version.getValue()}</dd></div>
 @endfor
@@ -281,13 +285,18 @@
 <dl class="parts">
 <div><dt>Run</dt><dd><bdi><code>${run.started().runId()}</code></bdi>, ${run.observations()} observations</dd></div>
 @if(run.placed().isPresent())
-<div><dt>Provider</dt><dd><bdi>${run.placed().get().where()}</bdi>@if(!run.placed().get().lacks().isEmpty()); not supported there: ${String.join(", ", run.placed().get().lacks())}@endif</dd></div>
+<div><dt>Provider</dt><dd><bdi>${run.placed().get().where()}</bdi></dd></div>
 @endif
 @for(var image : run.started().images().entrySet())
 <div><dt>Image ${image.getKey()}</dt><dd><code>${image.getValue()}</code></dd></div>
 @endfor
 <div><dt>Nodes</dt><dd>@for(var node : run.started().nodes())<span class="node"><bdi><code>${node.name()}</code></bdi> ${node.role()}</span> @endfor</dd></div>
 </dl>
+!{var differences = run.placed().map(Words::differences).orElse(List.of());}
+@if(!differences.isEmpty())
+<details><summary>Differences from a stock install: ${differences.size()}</summary>
+<ul>@for(var difference : differences)<li>${difference}</li>@endfor</ul></details>
+@endif
 @if(!run.attachments().isEmpty())
 <details><summary>${run.attachments().size()} files with logs and states</summary>
 <ul class="files">

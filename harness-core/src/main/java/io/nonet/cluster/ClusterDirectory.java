@@ -173,6 +173,21 @@ public record ClusterDirectory(Path path) {
         write(savedIds(), String.join("\n", all).getBytes(UTF_8));
     }
 
+    /** See {@link ClusterDifferences}. */
+    private Path endedDifferences() {
+        return path.resolve("ended-differences");
+    }
+
+    List<String> readEndedDifferences() {
+        return readIfPresent(endedDifferences()).orElse("").lines().toList();
+    }
+
+    void writeEndedDifferences(List<String> lines) {
+        if (!lines.equals(readEndedDifferences())) {
+            write(endedDifferences(), String.join("\n", lines).getBytes(UTF_8));
+        }
+    }
+
     private static Optional<String> readIfPresent(Path file) {
         try {
             return Optional.of(Files.readString(file));
@@ -414,6 +429,7 @@ public record ClusterDirectory(Path path) {
                 versions(),
                 authority(),
                 savedIds(),
+                endedDifferences(),
                 unfinished(),
                 gossipKey(Agent.CONSUL),
                 gossipKey(Agent.NOMAD));

@@ -11,6 +11,7 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.config.MachineFile;
 import io.nonet.topology.config.MachineFiles;
+import io.nonet.topology.internal.AgentProfiles;
 import io.nonet.topology.pki.ClusterSecrets;
 import io.nonet.topology.pki.SecretsIssuer;
 import java.nio.file.Path;
@@ -87,7 +88,8 @@ public record ClusterLauncher(
             directory.writeGossipKey(Agent.CONSUL, secrets.join().consulGossipKey());
             directory.writeGossipKey(Agent.NOMAD, secrets.join().nomadGossipKey());
             Runnable onClose = detached ? () -> {} : () -> destroy(topology.name(), directory);
-            recordPlace(topology.name(), timeline);
+            new ClusterDifferences(directory).launched(topology);
+            recordPlace(topology, directory, timeline);
             Cluster cluster = new Cluster(topology, provisioner, machines, directory, timeline, onClose);
             try {
                 new Boot(cluster).awaitReady(limit, limit.equals(DEFAULT_LIMIT));
@@ -120,11 +122,15 @@ public record ClusterLauncher(
         return files;
     }
 
-    /** Records the provider, and the features that it lacks. */
-    private void recordPlace(String cluster, Timeline timeline) {
+    /** Records the provider, the features that it lacks, and the differences from a stock install. */
+    private void recordPlace(Topology topology, ClusterDirectory directory, Timeline timeline) {
         Place place = provisioner.place();
         timeline.record(new Observation.Placed(
-                place.name(), place.lacks().stream().map(Capability::words).toList(), provisioner.region(cluster)));
+                place.name(),
+                place.lacks().stream().map(Capability::words).toList(),
+                provisioner.region(topology.name()),
+                topology.like().map(AgentProfiles::folder),
+                new ClusterDifferences(directory).of(topology, place)));
     }
 
     private void destroy(String name, ClusterDirectory directory) {
@@ -179,7 +185,7 @@ public record ClusterLauncher(
                 .orElseThrow(() -> new EnvironmentUnusableException(
                         "Only leftovers of cluster " + found.name() + " exist; its topology is unknown.",
                         "Remove them: nonet down --name " + found.name() + "."));
-        recordPlace(topology.name(), timeline);
+        recordPlace(topology, directory(found), timeline);
         return new Cluster(topology, provisioner, found.machines(), directory(found), timeline, () -> {});
     }
 

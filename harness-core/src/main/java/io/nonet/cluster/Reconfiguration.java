@@ -153,6 +153,7 @@ public final class Reconfiguration {
                                 : String.valueOf(e.getMessage()));
             }
         }
+        new ClusterDifferences(cluster.directory()).configured(file, changed);
         Parallel.forEach(changed, node -> cluster.shell(node).unrecorded("rm -rf " + backup));
     }
 

@@ -2,6 +2,7 @@ package io.nonet.junit;
 
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
+import io.nonet.observe.Observation.Placed;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -57,6 +58,7 @@ final class TestSession implements AutoCloseable {
         }
         Cluster cluster = run.cluster();
         cluster.recordOn(test.timeline());
+        run.timeline().snapshot().values(Placed.class).stream().distinct().forEach(test.timeline()::record);
         test.use(cluster, () -> {
             cluster.recordOn(run.timeline());
             turns.release();

@@ -98,17 +98,45 @@ public sealed interface Observation {
      * @param where the provider of the cluster, such as {@code docker}
      * @param lacks the features that the provider does not support, as text
      * @param region the provider's; empty on Docker, and in runs of earlier releases
+     * @param like the folder with the agents' files that the cluster follows; empty if it has Nonet's settings
+     * @param differences all that the cluster has; none in runs of earlier releases
      */
     @JsonTypeName("placed")
-    record Placed(String where, List<String> lacks, Optional<String> region) implements Observation {
+    record Placed(
+            String where,
+            List<String> lacks,
+            Optional<String> region,
+            Optional<String> like,
+
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<StockDifference> differences)
+            implements Observation {
         public Placed {
             requireNonNull(where, "where");
             lacks = List.copyOf(lacks);
             requireNonNull(region, "region");
+            requireNonNull(like, "like");
+            differences = List.copyOf(differences);
+        }
+
+        public Placed(String where, List<String> lacks, Optional<String> region) {
+            this(where, lacks, region, Optional.empty(), List.of());
         }
 
         public Placed(String where, List<String> lacks) {
             this(where, lacks, Optional.empty());
+        }
+    }
+
+    /**
+     * {@code stock-difference}: a way in which the cluster differs from a stock install. It is recorded by itself if it bears on the verdict.
+     *
+     * @param id stable, such as {@code image-pull}; {@code docs/differences.md} lists them
+     */
+    @JsonTypeName("stock-difference")
+    record StockDifference(String id, String text) implements Observation {
+        public StockDifference {
+            requireNonNull(id, "id");
+            requireNonNull(text, "text");
         }
     }
 

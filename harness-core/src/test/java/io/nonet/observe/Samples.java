@@ -20,6 +20,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Observation.Unknown;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,13 @@ final class Samples {
                     ClusterSystem.CONSUL, Map.of("consul-1", "failed", "consul-0", "alive"), Optional.of("consul-0")),
             new Placed("digitalocean", List.of("sidecar containers")),
             new Placed("docker", List.of()),
+            new Placed(
+                    "docker",
+                    List.of(),
+                    Optional.empty(),
+                    Optional.of("agents"),
+                    List.of(new StockDifference("a", "A."))),
+            new StockDifference("image-pull", "No pull."),
             new NodeRegistered("nomad-client-0", "ready", true, false),
             new AllocationChanged("3b7e", "web", "group", "nomad-client-0", "run", "running", Optional.of("1a2b")),
             new AllocationChanged("3b7e", "web", "group", "nomad-client-0", "run", "pending", Optional.empty()),

@@ -23,6 +23,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.State;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.RunFile;
@@ -93,7 +94,15 @@ public final class TestingRun {
                         text,
                         maybe))
                 .at(1, new LogLine(text, text, text))
-                .at(1, new Placed(text, List.of(text)))
+                .at(
+                        1,
+                        new Placed(
+                                text,
+                                List.of(text),
+                                Optional.empty(),
+                                Optional.of(text),
+                                List.of(new StockDifference(text, text))))
+                .at(1, new StockDifference(text, text))
                 .at(1, new Phase(text, Duration.ofSeconds(1)))
                 .at(1, new NodeState(text, maybe, State.DOWN))
                 .at(1, new LeaderChanged(ClusterSystem.CONSUL, maybe, Optional.of(1L), maybe))

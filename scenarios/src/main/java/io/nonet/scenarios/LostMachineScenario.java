@@ -8,6 +8,7 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.internal.AgentTimers;
+import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.NonetTest;
 import io.nonet.junit.Scenario;
@@ -120,6 +121,7 @@ public record LostMachineScenario(Cluster cluster, Story story) implements Clust
         }
         awaitReady();
         written.forEach((raft, traffic) -> raft.checkNoWriteLost(traffic));
+        KnownDifference.UNSYNCED_WRITES.noteOn(cluster.timeline());
     }
 
     /** Returns the stopped writes that show it. */

@@ -11,6 +11,7 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.client.MemberStatus;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.Bound;
@@ -20,6 +21,7 @@ import io.nonet.scenarios.internal.Safety;
 import io.nonet.scenarios.internal.WriteTraffic;
 import io.nonet.scenarios.internal.WriteTraffic.Writer;
 import io.nonet.scenarios.workload.ClusterStory;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.VersionFacts;
 import java.time.Duration;
@@ -108,6 +110,11 @@ public record RaftStory(Cluster cluster, Story story, AgentSystem system) implem
         cluster.timeline()
                 .record(new LeaderChanged(
                         system.name(), Optional.of(leader.name()), Optional.of(term), Optional.empty()));
+        if (system.agent() == Agent.CONSUL
+                && cluster.timeline().snapshot().leaders(system.name()).stream()
+                        .anyMatch(earlier -> !earlier.observation().term().equals(Optional.of(term)))) {
+            KnownDifference.CONSUL_MULTIPLIER.noteOn(cluster.timeline());
+        }
         return term;
     }
 

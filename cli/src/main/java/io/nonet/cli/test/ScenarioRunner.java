@@ -16,8 +16,10 @@ import io.nonet.cli.test.ScenarioRunner.ScenarioOutcomes.TestOutcome;
 import io.nonet.cluster.internal.StalledConnectionError;
 import io.nonet.junit.RunObserver;
 import io.nonet.junit.ScenarioDescription;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.ObservationListener;
 import io.nonet.pipeline.internal.findings.CommandReport;
+import io.nonet.reports.model.Words;
 import io.nonet.scenarios.bugs.Bug;
 import io.nonet.scenarios.bugs.BugShown;
 import io.nonet.topology.Topology;
@@ -34,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.platform.commons.JUnitException;
@@ -182,6 +185,7 @@ record ScenarioRunner(
         private final List<TestOutcome> outcomes = new ArrayList<>();
         private final Set<String> leftOut = new LinkedHashSet<>();
 
+        private final Set<StockDifference> differences = new CopyOnWriteArraySet<>();
         private final List<Stalled> stalled = new ArrayList<>();
 
         private String scenario = "";
@@ -198,7 +202,7 @@ record ScenarioRunner(
         }
 
         private ScenarioOutcomes outcomes() {
-            return new ScenarioOutcomes(List.copyOf(outcomes));
+            return new ScenarioOutcomes(List.copyOf(outcomes), List.copyOf(differences));
         }
 
         @Override
@@ -220,6 +224,9 @@ record ScenarioRunner(
             CaseSummary own = summary;
             return seen -> {
                 own.seen(seen);
+                if (seen.observation() instanceof StockDifference difference) {
+                    differences.add(difference);
+                }
                 lines.seen(seen);
             };
         }
@@ -286,11 +293,15 @@ record ScenarioRunner(
         }
     }
 
-    /** The results of all tests of all scenarios. */
-    record ScenarioOutcomes(List<TestOutcome> tests) {
+    /** The results of all tests of all scenarios, and the differences from a stock install that bear on them. */
+    record ScenarioOutcomes(List<TestOutcome> tests, List<StockDifference> differences) {
         /** Wrong input comes first, since it says nothing about the cluster. A failure is worse than an unsupported environment. */
         private static final List<Integer> WORST_FIRST =
                 List.of(ExitCode.USAGE, ExitCode.FAILED, ExitCode.UNUSABLE, ExitCode.INCONCLUSIVE, ExitCode.OK);
+
+        ScenarioOutcomes(List<TestOutcome> tests) {
+            this(tests, List.of());
+        }
 
         long count(int code) {
             return tests.stream().filter(test -> test.code() == code).count();
@@ -311,6 +322,7 @@ record ScenarioRunner(
             tests.forEach(
                     test -> table.row(test.word(), test.test(), test.clients().orElse("-")));
             List<String> lines = new ArrayList<>(table.lines());
+            differences.stream().map(Words::describe).forEach(lines::add);
             tests.stream()
                     .collect(groupingBy(TestOutcome::scenario, LinkedHashMap::new, toList()))
                     .forEach((scenario, results) -> {

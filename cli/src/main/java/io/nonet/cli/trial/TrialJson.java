@@ -33,6 +33,10 @@ final class TrialJson {
         addClaims(json, result.disturbances());
         OutcomeWords.notChecked(outcome).forEach(json.putArray("notChecked")::add);
         outcome.assumed().forEach(json.putArray("assumed")::add);
+        ArrayNode differences = json.putArray("differences");
+        outcome.differences()
+                .forEach(difference ->
+                        differences.addObject().put("id", difference.id()).put("text", difference.text()));
         json.put("standIns", result.substitutes().standIns());
         result.substitutes().madeUp().forEach(json.putArray("madeUp")::add);
         ArrayNode disturbances = json.putArray("disturbances");

@@ -11,6 +11,7 @@ import io.nonet.pipeline.internal.findings.OutcomeWords;
 import io.nonet.reports.html.Survival;
 import io.nonet.reports.model.TrialClaims;
 import io.nonet.reports.model.TrialSummary;
+import io.nonet.reports.model.Words;
 import io.nonet.scenarios.trial.Disturbance;
 import io.nonet.scenarios.trial.TrialResult;
 import io.nonet.trial.internal.round.Phrases;
@@ -45,6 +46,7 @@ record TrialText(TrialOutcome outcome, UnaryOperator<String> shown, boolean isVe
         ofNoDisturbance().flatMap(String::lines).forEach(line -> lines.addAll(Paragraphs.wrap(line)));
         Stream.concat(DataRisks.sentences(tried).stream(), SingleText.sentences(tried).stream())
                 .forEach(text -> lines.addAll(Paragraphs.wrap(text, 0)));
+        outcome.differences().forEach(difference -> lines.addAll(Paragraphs.wrap(Words.describe(difference), 0)));
         lines.addAll(new ProblemText(tried, shown, isVerbose).lines(problems));
         lines.addAll(questions(tried, !isVerbose && !problems.isEmpty()));
         lines.addAll(

@@ -1,11 +1,11 @@
 package io.nonet.reports.machine;
 
+import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.VisibleText;
 import io.nonet.reports.model.Narrative;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.BoundedMeasurement;
-import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.Failure;
 import io.nonet.reports.model.Words;
 import java.util.List;
@@ -28,6 +28,7 @@ public final class Markdown {
         StringBuilder out = new StringBuilder();
         out.append("## " + icon(run) + " " + run.ending().word() + " – " + text(run.title()) + "\n\n");
         body(run, out);
+        differences(List.of(run), out);
         return out.toString();
     }
 
@@ -53,12 +54,18 @@ public final class Markdown {
             out.append(row(verdict, text(run.title()), Words.seconds(run.endNanos()), checks, why));
         }
         out.append("\n");
+        runs.stream()
+                .filter(RunReport::passed)
+                .flatMap(run -> run.differences().stream())
+                .distinct()
+                .forEach(difference -> out.append(text(Words.describe(difference)) + "\n\n"));
         for (RunReport run : worstFirst) {
             if (!run.passed()) {
                 out.append("### " + text(run.title()) + "\n\n");
                 body(run, out);
             }
         }
+        differences(runs, out);
         return out.toString();
     }
 
@@ -76,6 +83,10 @@ public final class Markdown {
                 + run.started().versions().entrySet().stream()
                         .map(version -> ", " + text(version.getKey() + " " + version.getValue()))
                         .collect(Collectors.joining())
+                + run.placed()
+                        .flatMap(Placed::like)
+                        .map(folder -> ", agents like " + text(folder))
+                        .orElse("")
                 + ". Run it again: " + code(run.started().command()) + "\n\n");
         for (Failure failure : run.failures()) {
             out.append("**" + text(failure.what()) + "** (at " + Words.seconds(failure.nanos()) + ")\n\n");
@@ -91,12 +102,29 @@ public final class Markdown {
                 out,
                 "| mode | disturbance | must hold | held | clients saw |\n|---|---|---|---|---|\n",
                 run.promises().stream().map(Markdown::row).toList());
-        List<CheckResult> passed = run.passedChecks();
-        if (!passed.isEmpty()) {
-            out.append("<details><summary>Checks that held: " + passed.size() + "</summary>\n\n");
-            for (CheckResult check : passed) {
-                out.append("- " + text(Words.name(check.last())) + "\n");
-            }
+        folded(
+                out,
+                "Checks that held",
+                run.passedChecks().stream()
+                        .map(check -> Words.name(check.last()))
+                        .toList());
+    }
+
+    private static void differences(List<RunReport> runs, StringBuilder out) {
+        folded(
+                out,
+                "Differences from a stock install",
+                runs.stream()
+                        .flatMap(run -> run.placed().stream())
+                        .flatMap(placed -> Words.differences(placed).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static void folded(StringBuilder out, String title, List<String> items) {
+        if (!items.isEmpty()) {
+            out.append("<details><summary>" + title + ": " + items.size() + "</summary>\n\n");
+            items.forEach(item -> out.append("- " + text(item) + "\n"));
             out.append("\n</details>\n\n");
         }
     }

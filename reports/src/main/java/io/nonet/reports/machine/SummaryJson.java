@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation.Measurement;
+import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunStarted;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.VisibleText;
 import io.nonet.reports.model.FaultReport;
@@ -63,8 +65,7 @@ public final class SummaryJson {
         json.set("nodes", MAPPER.valueToTree(started.nodes()));
         json.set("versions", MAPPER.valueToTree(started.versions()));
         json.set("images", MAPPER.valueToTree(started.images()));
-        run.placed().ifPresent(placed -> json.put("place", placed.where())
-                .set("lacks", MAPPER.valueToTree(placed.lacks())));
+        run.placed().ifPresent(placed -> add(json, placed, run.differences()));
         json.put("observations", run.observations());
         ArrayNode checks = json.putArray("checks");
         run.checks().forEach(check -> add(checks.addObject(), check));
@@ -85,6 +86,19 @@ public final class SummaryJson {
                 .forEach((name, counts) -> add(operations.addObject().put("name", name), counts));
         requests.set("errors", MAPPER.valueToTree(run.requests().errors()));
         return json;
+    }
+
+    private static void add(ObjectNode json, Placed placed, List<StockDifference> bearing) {
+        json.put("place", placed.where()).set("lacks", MAPPER.valueToTree(placed.lacks()));
+        placed.like().ifPresent(folder -> json.put("like", folder));
+        for (StockDifference difference : placed.differences()) {
+            json.withArray("differences")
+                    .addObject()
+                    .put("id", difference.id())
+                    .put("text", difference.text())
+                    .put("bearsOnVerdict", bearing.stream().anyMatch(noted -> noted.id()
+                            .equals(difference.id())));
+        }
     }
 
     private static void add(ObjectNode json, CheckResult check) {

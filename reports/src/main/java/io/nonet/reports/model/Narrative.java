@@ -274,6 +274,7 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .filter(time -> time.is(StepKind.WARNING))
                 .limit(MAX_WARNINGS)
                 .forEach(time -> story.add(sentence(time.name())));
+        run.differences().stream().map(Words::describe).forEach(story::add);
         List<String> help = run.stepTimes().stream()
                 .filter(Narrative::isHelp)
                 .map(RunReport.StepTime::name)

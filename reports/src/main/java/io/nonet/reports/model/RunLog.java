@@ -21,6 +21,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.Observation.Unknown;
 import io.nonet.observe.Outcome;
@@ -139,6 +140,8 @@ final class RunLog {
             return new Entry(nanos, test.aborted() ? Kind.STEP : Kind.FAILURE, RUN, words(test));
         } else if (seen instanceof Placed placed) {
             return new Entry(nanos, Kind.STEP, RUN, "cluster on " + placed.where());
+        } else if (seen instanceof StockDifference difference) {
+            return new Entry(nanos, Kind.STEP, RUN, Words.describe(difference));
         } else if (seen instanceof Phase phase) {
             return new Entry(nanos, Kind.STEP, "phase", phase.name());
         } else if (seen instanceof Request request) {

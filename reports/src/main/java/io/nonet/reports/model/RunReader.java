@@ -15,6 +15,7 @@ import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Observation.TestEnded;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.RunFileException;
@@ -85,6 +86,7 @@ public final class RunReader {
     private final List<StepTime> stepTimes = new ArrayList<>();
     private final List<Promised> promises = new ArrayList<>();
     private final List<JobTried> tried = new ArrayList<>();
+    private final List<StockDifference> differences = new ArrayList<>();
     /** How many checks, measurements, steps, phases and promises there was no room for. */
     private int resultsLeftOut;
 
@@ -149,6 +151,8 @@ public final class RunReader {
             isAborted = test.aborted();
         } else if (seen.observation() instanceof Placed here) {
             placed = here;
+        } else if (seen.observation() instanceof StockDifference difference) {
+            add(differences, MAX_RESULTS, difference);
         } else if (seen.observation() instanceof Request request) {
             requests.add(request);
         } else if (seen.observation() instanceof HistoryJudged history) {
@@ -285,7 +289,8 @@ public final class RunReader {
                         faultsLeftOut.size(),
                         historiesLeftOut,
                         log.size() - entries.size()),
-                attachments);
+                attachments,
+                differences);
     }
 
     private List<LaneGroup> lanes() {

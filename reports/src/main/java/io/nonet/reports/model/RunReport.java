@@ -13,6 +13,7 @@ import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.RunStarted;
 import io.nonet.observe.Observation.StepKind;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * @param tried how a job did under each disturbance
  * @param entries what happened, in the order of time; limited
  * @param attachments files beside the run file, relative to it
+ * @param differences those from a stock install that bear on the verdict; {@code placed} has all
  */
 public record RunReport(
         RunStarted started,
@@ -55,13 +57,54 @@ public record RunReport(
         List<Failure> failures,
         List<Entry> entries,
         LeftOut leftOut,
-        List<String> attachments) {
+        List<String> attachments,
+        List<StockDifference> differences) {
     private static final List<String> VERDICTS =
             List.of("failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", "skipped");
 
     /** Runs that did not pass come first. */
     public static final Comparator<RunReport> WORST_FIRST =
             Comparator.comparingInt(run -> VERDICTS.indexOf(run.ending().word()));
+
+    /** Of a run on whose verdict no difference bears. */
+    public RunReport(
+            RunStarted started,
+            Optional<Placed> placed,
+            Ending ending,
+            long endNanos,
+            List<LaneGroup> lanes,
+            List<FaultReport> faults,
+            List<CheckResult> checks,
+            List<TimedObservation<Measurement>> measurements,
+            List<StepTime> stepTimes,
+            RequestStats requests,
+            List<JudgedHistory> histories,
+            List<Promised> promises,
+            List<JobTried> tried,
+            List<Failure> failures,
+            List<Entry> entries,
+            LeftOut leftOut,
+            List<String> attachments) {
+        this(
+                started,
+                placed,
+                ending,
+                endNanos,
+                lanes,
+                faults,
+                checks,
+                measurements,
+                stepTimes,
+                requests,
+                histories,
+                promises,
+                tried,
+                failures,
+                entries,
+                leftOut,
+                attachments,
+                List.of());
+    }
 
     /** Counts the verdicts of several runs, such as {@code 2 failed, 40 passed}; {@code no run} if there is none. */
     public static String verdicts(List<RunReport> runs) {
@@ -79,7 +122,9 @@ public record RunReport(
     public static String providers(List<RunReport> runs) {
         String places = runs.stream()
                 .flatMap(run -> run.placed().stream())
-                .map(place -> place.where() + place.region().map(" in "::concat).orElse(""))
+                .map(place -> place.where()
+                        + place.region().map(" in "::concat).orElse("")
+                        + place.like().map(", with agents like "::concat).orElse(""))
                 .distinct()
                 .collect(joining(", "));
         String cost = runs.stream()
@@ -162,7 +207,8 @@ public record RunReport(
                 failures,
                 List.of(),
                 leftOut,
-                attachments);
+                attachments,
+                differences);
     }
 
     /**

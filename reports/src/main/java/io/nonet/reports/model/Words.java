@@ -5,14 +5,18 @@ import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Measurement;
 import io.nonet.observe.Observation.NodeRegistered;
 import io.nonet.observe.Observation.NodeState;
+import io.nonet.observe.Observation.Placed;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.VisibleText;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Turns recorded names, numbers and units into text for people. */
 public final class Words {
@@ -166,5 +170,19 @@ public final class Words {
             };
         }
         return bytes;
+    }
+
+    /** The line that stands beside a verdict. */
+    public static String describe(StockDifference difference) {
+        return "Differs: " + difference.text();
+    }
+
+    /** Where a cluster differs from a stock install, and what its provider lacks, in sentences; untrusted text. */
+    public static List<String> differences(Placed placed) {
+        return Stream.concat(
+                        placed.differences().stream().map(StockDifference::text),
+                        placed.lacks().stream()
+                                .map(feature -> "Not supported on " + placed.where() + ": " + feature + "."))
+                .toList();
     }
 }

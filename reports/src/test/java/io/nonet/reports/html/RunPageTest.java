@@ -96,7 +96,7 @@ class RunPageTest {
     @Test
     void showsTheProviderAndItsLimitations() {
         String page = page(new TestingRun().at(1, new Placed("island", List.of("ferries", "bridges"))));
-        assertThat(page).contains("<dt>Provider</dt><dd><bdi>island</bdi>; not supported there: ferries, bridges</dd>");
+        assertThat(page).contains("<dt>Provider</dt><dd><bdi>island</bdi></dd>", "island: ferries", "island: bridges");
     }
 
     @Test

@@ -104,7 +104,8 @@ class MarkdownTest {
 
     @Test
     void omitsTheSeedIfThereIsNone() {
-        assertThat(markdown(TestingRun.withTextEverywhere("why"))).contains("Took 3.0 s, why why. Run it again: ");
+        assertThat(markdown(TestingRun.withTextEverywhere("why")))
+                .contains("Took 3.0 s, why why, agents like why. Run it again: ");
     }
 
     @Test

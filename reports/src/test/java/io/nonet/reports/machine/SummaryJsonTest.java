@@ -19,6 +19,7 @@ import io.nonet.observe.Observation.Placed;
 import io.nonet.observe.Observation.Promised;
 import io.nonet.observe.Observation.RunFinished;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Outcome;
 import io.nonet.observe.Verdict;
 import io.nonet.reports.TestingRun;
@@ -114,7 +115,14 @@ class SummaryJsonTest {
     private RunReport full() throws IOException {
         Path own = Files.createTempDirectory(folder, "run");
         return RunReader.read(new TestingRun()
-                .at(1, new Placed("island", List.of("bridges")))
+                .at(
+                        1,
+                        new Placed(
+                                "island",
+                                List.of("bridges"),
+                                Optional.empty(),
+                                Optional.of("agents"),
+                                List.of(new StockDifference("a", "A."))))
                 .at(1, new Phase("ready", Duration.ofSeconds(1)))
                 .at(1, Step.finished("cut", Duration.ofSeconds(1)))
                 .at(2, Step.failed("heal", Duration.ofSeconds(1), TestingRun.HOSTILE))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nonet.client.nomad.JobSpec;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.Service;
+import io.nonet.cluster.internal.KnownDifference;
 import io.nonet.cluster.internal.TimingError;
 import io.nonet.junit.Story;
 import io.nonet.observe.internal.Help;
@@ -171,6 +172,10 @@ final class Drill implements ClusterStory, AutoCloseable {
             measure(agent.label() + "-lost-writes", lost.size(), "writes");
             if (isUnaided) {
                 measure(agent.label() + "-write-outage", own.longestGapAfter(0).toNanos() / 1e9, "s");
+            }
+            // No election is shorter than Raft's time-out.
+            if (isUnaided && agent == Agent.CONSUL && own.longestGapAfter(0).toSeconds() >= 1) {
+                KnownDifference.CONSUL_MULTIPLIER.noteOn(cluster.timeline());
             }
             if (allowed != Loss.WRITES) {
                 check(agent.title() + " has every write that it acknowledged", () -> assertThat(lost)

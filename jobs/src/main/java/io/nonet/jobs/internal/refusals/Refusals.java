@@ -149,4 +149,13 @@ public final class Refusals {
                         : CLIENTS + " like " + names.iterator().next())));
         return found;
     }
+
+    /** Whether only a client with Docker's {@code volumes.enabled} runs a job. */
+    public static boolean needsDockerVolumes(JobSpec spec) {
+        List<String> deeds = new ArrayList<>();
+        JobModel.of(spec).tasks().stream()
+                .filter(task -> task.driver().equals("docker"))
+                .forEach(task -> TaskRules.findVolumes(task, spec.json(), (block, deed) -> deeds.add(deed)));
+        return !deeds.isEmpty();
+    }
 }

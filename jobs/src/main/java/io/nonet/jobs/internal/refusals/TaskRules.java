@@ -16,6 +16,7 @@ import io.nonet.topology.internal.AgentSettings;
 import io.nonet.topology.internal.LinuxCapabilities;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +57,7 @@ final class TaskRules {
         }
         if (task.driver().equals("docker")) {
             rules.checkContainer();
-            task.mounts().forEach(rules::check);
+            findVolumes(task, job, (block, deed) -> rules.require(VOLUMES, block, deed));
         }
         return rules.found;
     }
@@ -110,9 +111,6 @@ final class TaskRules {
         if (driver.privileges().privileged()) {
             require(PRIVILEGED, driver.origin(), "is privileged");
         }
-        if (!text(driver.origin(), "volume_driver").isEmpty()) {
-            require(VOLUMES, driver.origin(), "has a volume_driver");
-        }
         requireAmong(DOCKER + "allow_runtimes", List.of("runc", "nvidia"), "runtime");
         if (VersionFacts.GUARDS_HOST_NAMESPACES.holdsOn(topology, client)) {
             driver.namespaceModes()
@@ -121,16 +119,25 @@ final class TaskRules {
         }
     }
 
-    private void check(TaskBlock.Mount mount) {
-        boolean isVolume = mount.block()
-                .filter(block -> !text(block, "type").matches("bind|tmpfs"))
-                .isPresent();
-        // In a container's settings these variables have its own absolute paths, which Docker looks for on the host.
-        if (isVolume || Mounts.isOnHost(mount.source().replaceFirst("^\\$\\{NOMAD_(ALLOC|TASK|SECRETS)_DIR}", "/"))) {
-            require(
-                    VOLUMES,
-                    mount.block().orElse(driver.origin()),
-                    "mounts " + (isVolume ? "the Docker volume " : "the host's ") + mount.source());
+    /** Tells of each thing for which a Docker task needs {@link #VOLUMES}: its block, and what the task does. */
+    static void findVolumes(TaskBlock task, JsonNode job, BiConsumer<Origin, String> found) {
+        Origin settings = task.settings().get().origin();
+        if (!job.at(settings.pointer()).path("volume_driver").asText("").isEmpty()) {
+            found.accept(settings, "has a volume_driver");
+        }
+        for (TaskBlock.Mount mount : task.mounts()) {
+            boolean isVolume = mount.block()
+                    .filter(block ->
+                            !job.at(block.pointer()).path("type").asText("").matches("bind|tmpfs"))
+                    .isPresent();
+            // In a container's settings these variables have its own absolute paths, which Docker looks for on the
+            // host.
+            if (isVolume
+                    || Mounts.isOnHost(mount.source().replaceFirst("^\\$\\{NOMAD_(ALLOC|TASK|SECRETS)_DIR}", "/"))) {
+                found.accept(
+                        mount.block().orElse(settings),
+                        "mounts " + (isVolume ? "the Docker volume " : "the host's ") + mount.source());
+            }
         }
     }
 

@@ -193,6 +193,8 @@ record JobFindings(
                 Stream.of(
                                 notChecked.stream(),
                                 OutcomeWords.notChecked(outcome).stream(),
+                                outcome.differences().stream()
+                                        .map(difference -> "a stock install. " + difference.text()),
                                 gaps(result.substitutes(), outcome.assumed()))
                         .flatMap(some -> some)
                         .distinct()

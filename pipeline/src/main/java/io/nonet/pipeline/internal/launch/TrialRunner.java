@@ -8,6 +8,7 @@ import io.nonet.junit.ClusterRun;
 import io.nonet.junit.Story;
 import io.nonet.observe.Observation.JobTried;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
@@ -286,6 +287,9 @@ public final class TrialRunner {
                 fitted.parsed().jobs(),
                 fitted.cluster().assumed(),
                 Optional.empty(),
-                Optional.of(Parser.versions(fitted.cluster().topology()).nomad()));
+                Optional.of(Parser.versions(fitted.cluster().topology()).nomad()),
+                clusters.stream()
+                        .flatMap(cluster -> cluster.timeline().snapshot().values(StockDifference.class).stream())
+                        .toList());
     }
 }

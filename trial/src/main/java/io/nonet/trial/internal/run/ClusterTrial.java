@@ -99,6 +99,7 @@ final class ClusterTrial {
             request.requireCachesIn(read);
             TrialJobs jobs = TrialJobs.plan(cluster, read);
             substitutes = jobs.all.stream().map(job -> job.substitutes).reduce(Substitutes.NONE, Substitutes::and);
+            specs(read).forEach(agenda.differences::addJob);
             // Nothing of a batch job runs between the rounds.
             List<Group> asked = jobs.areBatchJobs() && !request.onlyStarts() ? List.of() : jobs.groups();
             List<ServiceProbe> probes = ServiceProbe.choose(asked, request.service(), request.requests());

@@ -15,6 +15,8 @@ import io.nonet.trial.internal.facts.Tolerance;
 import io.nonet.trial.internal.jobs.TrialJob;
 import io.nonet.trial.internal.jobs.TrialJobs;
 import io.nonet.trial.internal.round.Phrases;
+import io.nonet.trial.internal.round.RoundRecord;
+import io.nonet.trial.internal.verdict.RoundJudge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +79,14 @@ final class ResultLog {
         return all.stream()
                 .filter(one -> one.disturbance().equals(disturbance.label()))
                 .toList();
+    }
+
+    /** Takes the verdicts that were made of a record. */
+    void add(List<Disturbance> round, RoundRecord record, List<JobTried> verdicts) {
+        if (reasonToRepeat(verdicts).isEmpty()) {
+            agenda.differences.addRound(round, record, verdicts);
+        }
+        add(round, verdicts, one -> RoundJudge.mayFail(record, one));
     }
 
     /**

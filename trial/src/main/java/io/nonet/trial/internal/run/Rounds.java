@@ -240,7 +240,7 @@ final class Rounds {
     }
 
     private void add(List<Disturbance> round, Played played) {
-        log.add(round, played.verdicts(), one -> RoundJudge.mayFail(played.record(), one));
+        log.add(round, played.record(), played.verdicts());
     }
 
     /** Makes sure that the jobs work. Empty if they do not, which {@code inVain} is told. */

@@ -1,5 +1,6 @@
 package io.nonet.trial.internal.run;
 
+import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.Verdict;
 import io.nonet.observe.internal.FindingType;
 import io.nonet.scenarios.trial.TrialResult;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param assumed what the cluster had for the jobs
  * @param page its report; empty if none was written
  * @param nomad the version for which the result holds
+ * @param differences those from a stock install that bear on the result
  */
 public record TrialOutcome(
         TrialResult result,
@@ -24,10 +26,12 @@ public record TrialOutcome(
         List<AdaptedJob> jobs,
         List<String> assumed,
         Optional<Path> page,
-        Optional<String> nomad) {
+        Optional<String> nomad,
+        List<StockDifference> differences) {
     public TrialOutcome {
         jobs = List.copyOf(jobs);
         assumed = List.copyOf(assumed);
+        differences = List.copyOf(differences);
     }
 
     public TrialOutcome(
@@ -37,7 +41,7 @@ public record TrialOutcome(
             List<AdaptedJob> jobs,
             List<String> assumed,
             Optional<Path> page) {
-        this(result, end, onlyStarts, jobs, assumed, page, Optional.empty());
+        this(result, end, onlyStarts, jobs, assumed, page, Optional.empty(), List.of());
     }
 
     public enum End {
@@ -60,10 +64,10 @@ public record TrialOutcome(
     }
 
     public TrialOutcome with(TrialResult other) {
-        return new TrialOutcome(other, end, onlyStarts, jobs, assumed, page, nomad);
+        return new TrialOutcome(other, end, onlyStarts, jobs, assumed, page, nomad, differences);
     }
 
     public TrialOutcome withPage(Optional<Path> written) {
-        return new TrialOutcome(result, end, onlyStarts, jobs, assumed, written, nomad);
+        return new TrialOutcome(result, end, onlyStarts, jobs, assumed, written, nomad, differences);
     }
 }

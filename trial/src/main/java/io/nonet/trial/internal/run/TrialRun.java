@@ -190,6 +190,7 @@ public final class TrialRun {
                 parts.stream().flatMap(warnings).toList(),
                 parts.get(parts.size() - 1).substitutes());
         parts.stream().skip(1).flatMap(results).forEach(first::record);
+        agenda.differences.bearingOn(result.verdict()).forEach(difference -> difference.noteOn(first));
         List<String> known = warnings.apply(parts.get(0)).toList();
         result.warnings().stream().filter(warning -> !known.contains(warning)).forEach(new Story(first)::warn);
         if (!request.onlyStarts() && (result.survived() || result.verdict() == Verdict.FAILED)) {

@@ -1,0 +1,85 @@
+package io.nonet.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cluster.Capability;
+import io.nonet.cluster.internal.KnownDifference;
+import io.nonet.cluster.internal.KnownDifference.When;
+import io.nonet.topology.Agent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code docs/differences.md} follows from the table of differences. */
+class DifferencesPageTest {
+    private static final String PAGE = """
+            # Where Nonet differs from a stock install
+
+            <!-- DifferencesPageTest generates this page from KnownDifference. Change that table, not this file. -->
+
+            A stock install has the vendor's packages and defaults, on machines of its own. Nonet's default cluster trades some of that for speed
+            and convenience. To test with your own settings, use [`--like`](production.md).
+
+            The report of each run lists the differences of its cluster. A result names one only where it bears on the verdict, in a line that begins
+            with `Differs:`. The summary of a repository's jobs has these under "Not checked".
+
+            | difference | a result names it beside |
+            |---|---|
+            | `consul-multiplier` | an election of Consul in a scenario. In a trial: a pass of a job that uses Consul and went through one, or a failure during one |
+            | `image-pull` | an outage in which a Docker task started on another client |
+            | `unsynced-writes` | data that was kept after a power cut |
+            | `raw-exec`, `bind-mounts` | a pass of a job that needs this setting |
+
+            Some disturbances also shorten the timers of templates, and their results say so.
+
+            ## Without `--like`
+            A report leaves one of these out once your own file sets its key on all these nodes, through `--consul-config`, `--nomad-config` or
+            `nonet configure`.
+
+            %s
+            ## With `--like`
+            %s
+            ## In every cluster
+            %s
+            ## On Docker
+            %s
+            ## On DigitalOcean
+            [Droplets](droplets.md) have none of Docker's differences. Their reports list what Nonet does not support there:
+
+            %s""";
+
+    @Test
+    void thePageIsThatOfTheTable() throws IOException {
+        String page = PAGE.formatted(
+                table(When.BY_DEFAULT),
+                table(When.WITH_LIKE),
+                table(When.ALWAYS),
+                table(When.ON_DOCKER),
+                Stream.of(Capability.values())
+                        .map(feature -> "- " + feature.words() + "\n")
+                        .collect(joining()));
+        Path made = Files.writeString(Path.of("target/differences.md"), page);
+
+        assertThat(Path.of("../docs/differences.md"))
+                .as("the page is outdated; run: cp cli/target/differences.md docs/")
+                .hasSameTextualContentAs(made, UTF_8);
+    }
+
+    private static String table(When when) {
+        return Stream.of(KnownDifference.values())
+                .filter(row -> row.when == when)
+                .map(row -> "| `%s` | %s | %s | %s |\n".formatted(row.id(), row.text, row.where.words, keys(row)))
+                .collect(joining("", "| id | difference | where | settings |\n|---|---|---|---|\n", ""));
+    }
+
+    private static String keys(KnownDifference row) {
+        return Stream.of(Agent.values())
+                .filter(agent -> !row.keys(agent).isEmpty())
+                .map(agent -> agent.title() + ": `" + String.join("`, `", row.keys(agent)) + "`")
+                .collect(joining(". "));
+    }
+}
