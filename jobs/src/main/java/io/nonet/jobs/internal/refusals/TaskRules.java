@@ -136,7 +136,11 @@ final class TaskRules {
                     || Mounts.isOnHost(mount.source().replaceFirst("^\\$\\{NOMAD_(ALLOC|TASK|SECRETS)_DIR}", "/"))) {
                 found.accept(
                         mount.block().orElse(settings),
-                        "mounts " + (isVolume ? "the Docker volume " : "the host's ") + mount.source());
+                        task.settings().get().volumes().stream()
+                                .filter(volume -> volume.startsWith(mount.source() + ":"))
+                                .findFirst()
+                                .map(volume -> "has " + volume + " in volumes")
+                                .orElse("has a mount with the source " + mount.source()));
             }
         }
     }
