@@ -27,6 +27,6 @@ public final class ProgramImage {
     public static void load(Cluster cluster, String image, String... programs) {
         List<String> command = List.of("bash", "-c", MAKE, "bash", image, String.join(" ", programs));
         Parallel.forEach(cluster.topology().nomadClients(Driver.DOCKER), client -> cluster.machine(client)
-                .run(Duration.ofMinutes(1), "cannot make the image " + image, command));
+                .run(Duration.ofMinutes(3), "cannot make the image " + image, command));
     }
 }

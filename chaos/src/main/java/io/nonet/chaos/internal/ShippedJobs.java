@@ -19,7 +19,6 @@ import java.util.List;
  * chroot, and its tasks cannot read the key that Consul asks for.
  */
 public final class ShippedJobs {
-    private static final String IMAGE = "nonet/shipped:1";
     private static final List<String> PROGRAMS = List.of(
             "/bin/sh", "/bin/bash", "/bin/basename", "/bin/hostname", "/bin/sleep", "/bin/wc", "/usr/sbin/nginx");
 
@@ -52,11 +51,11 @@ public final class ShippedJobs {
             json.put("NodePool", "all");
         }
         if (driver(topology) == Driver.DOCKER) {
-            loadImage(cluster);
+            String image = loadImage(cluster, json.findValues("Config").toString().contains("consul kv"));
             for (JsonNode group : json.path("TaskGroups")) {
                 for (JsonNode task : group.path("Tasks")) {
                     if (task.path("Driver").asText().equals(Driver.RAW_EXEC.label())) {
-                        moveToContainer((ObjectNode) task);
+                        moveToContainer((ObjectNode) task, image);
                     }
                 }
             }
@@ -64,19 +63,22 @@ public final class ShippedJobs {
         return new JobSpec(json);
     }
 
-    private static void loadImage(Cluster cluster) {
+    /** Returns its name. Consul's command has 100 MB, so only the jobs that call it wait for it. */
+    private static String loadImage(Cluster cluster, boolean withConsul) {
+        String image = withConsul ? "nonet/shipped-consul:1" : "nonet/shipped:1";
         List<String> files = new ArrayList<>(PROGRAMS);
-        if (cluster.topology().hasConsul()) {
+        if (withConsul) {
             files.addAll(CONSUL_COMMAND);
         }
-        ProgramImage.load(cluster, IMAGE, files.toArray(String[]::new));
+        ProgramImage.load(cluster, image, files.toArray(String[]::new));
+        return image;
     }
 
-    private static void moveToContainer(ObjectNode task) {
+    private static void moveToContainer(ObjectNode task, String image) {
         // As root, nginx would need capabilities that a client may forbid.
         task.put("Driver", Driver.DOCKER.label()).put("User", "nobody");
         task.withObjectProperty("Config")
-                .put("image", IMAGE)
+                .put("image", image)
                 .put("network_mode", "host")
                 // The first process of a container ignores the signals that it does not handle.
                 .put("init", true)

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 public record BatchScenario(Cluster cluster, Story story) implements BatchWork {
     /** Long enough to see a run too many: twice the interval of the periodic job. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(4);
-    /** Adds two times the {@code delay} of 5 s before the job is tried on another client. */
-    private static final Duration ALL_ATTEMPTS_TIMEOUT = KNOWN.plusSeconds(2 * 5);
+    /** Adds two times the {@code delay} of 5 s before the job is tried on another client, and 3 s for each of nine containers. */
+    private static final Duration ALL_ATTEMPTS_TIMEOUT = KNOWN.plusSeconds(2 * 5 + 9 * 3);
     /** Runs of the periodic job: each takes 3 s, and the next one starts with an even second. */
     private static final int RUNS = 3;
 
