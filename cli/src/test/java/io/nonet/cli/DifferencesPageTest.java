@@ -38,7 +38,7 @@ class DifferencesPageTest {
 
             ## Without `--like`
             A report leaves one of these out once your own file sets its key on all these nodes, through `--consul-config`, `--nomad-config` or
-            `nonet configure`.
+            `nonet configure --restart`.
 
             %s
             ## With `--like`

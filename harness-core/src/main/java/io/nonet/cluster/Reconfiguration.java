@@ -153,7 +153,10 @@ public final class Reconfiguration {
                                 : String.valueOf(e.getMessage()));
             }
         }
-        new ClusterDifferences(cluster.directory()).configured(file, changed);
+        if (restarts) {
+            // A reload takes none of the keys that end a difference.
+            new ClusterDifferences(cluster.directory()).configured(file, changed);
+        }
         Parallel.forEach(changed, node -> cluster.shell(node).unrecorded("rm -rf " + backup));
     }
 
