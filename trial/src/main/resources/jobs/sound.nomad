@@ -58,6 +58,8 @@ job "@name" {
           {{ $folder := env "NOMAD_TASK_DIR" }}
           daemon off;
           master_process off;
+          # Otherwise root gives its folder to nobody, which needs a capability that a client may forbid.
+          user root;
           pid {{ $folder }}/nginx.pid;
           error_log stderr notice;
           events {}

@@ -1,0 +1,6 @@
+datacenter = "mill"
+
+acl {
+  enabled        = true
+  default_policy = "deny"
+}
