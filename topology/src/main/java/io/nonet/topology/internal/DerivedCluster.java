@@ -107,7 +107,7 @@ public record DerivedCluster(
 
     private static void addMissingRoles(List<ConfiguredAgent> consuls, List<ConfiguredAgent> nomads, Remarks remarks) {
         if (consuls.isEmpty() && nomads.stream().noneMatch(DerivedCluster::usesConsul)) {
-            remarks.assume("no Consul, since no file is for it or names it");
+            remarks.assume("no Consul, since no file names it (if you run it, add its files)");
         } else if (consuls.stream().noneMatch(ConfiguredAgent::isServer)) {
             remarks.assume("stock Consul servers, since no file is for one");
             consuls.add(ConfiguredAgent.stock(Agent.CONSUL, true));

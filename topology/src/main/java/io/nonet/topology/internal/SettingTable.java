@@ -106,7 +106,12 @@ public final class SettingTable {
                 .filter(row ->
                         row.agent() == agent && row.pattern().matcher(path).lookingAt())
                 .findFirst()
-                .filter(row -> row.treatment() == Treatment.REPLACED || row.isExactly(setting));
+                .filter(row -> row.treatment() == Treatment.REPLACED || row.isExactly(setting))
+                .filter(row -> !row.key().equals("plugin.*") || !isBuiltIn(row.nameOf(setting)));
+    }
+
+    private static boolean isBuiltIn(String plugin) {
+        return ROWS.stream().anyMatch(row -> row.key().startsWith(plugin + "."));
     }
 
     /**

@@ -78,6 +78,12 @@ class UserBehaviourTest {
     }
 
     @Test
+    void anUnknownSettingOfABuiltInDriverIsNamed() {
+        assertThat(LikeSummary.brief(with("", "plugin \"docker\" { config { of_next_year = 1 } }")))
+                .anyMatch(line -> line.contains("plugin.docker.config.of_next_year"));
+    }
+
+    @Test
     void keepsNoValueThatIsReplacedOrUnknown() {
         Function<Agent, String> everyKey = agent -> SettingTable.rows().stream()
                 .filter(row -> row.agent() == agent
