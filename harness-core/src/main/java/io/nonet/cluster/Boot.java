@@ -65,7 +65,7 @@ final class Boot {
     /**
      * Returns once the cluster is ready.
      *
-     * @param extendable whether a slow host gets more time; not if the user chose the limit
+     * @param extendable whether a slow host and slow timers get more time; not if the user chose the limit
      * @throws NotReadyException if it is not ready in time
      * @throws MachineException if an agent does not start with the user's own configuration
      */
@@ -75,7 +75,10 @@ final class Boot {
             awaitPhases(start, limit);
         } catch (NotReadyException e) {
             Duration extended = extendable ? onThisHost(limit) : limit;
-            if (extended.equals(limit)) {
+            if (extendable && silentAgents() == 0) {
+                extended = cluster.readiness().withSlack(extended);
+            }
+            if (extended.minus(limit).toSeconds() == 0) {
                 throw e;
             }
             awaitPhases(start, extended);

@@ -18,7 +18,6 @@ import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
-import io.nonet.topology.internal.LikeSummary;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +53,9 @@ import picocli.CommandLine.Option;
             "  ./nonet up --on digitalocean --region sgp1 --ttl 2h --yes"
         })
 public final class UpCommand extends CliCommand {
+    public static final String DRY_RUN =
+            "Launch nothing. With --like, list what becomes of each setting. On DigitalOcean, check whether the launch is possible, and what it costs.";
+
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST_LIFETIME = Duration.ofDays(3650);
     private static final Duration LONGEST_WAIT = Duration.ofDays(1);
@@ -106,10 +108,7 @@ public final class UpCommand extends CliCommand {
             description = "Then serve its dashboard until Ctrl-C, as nonet dashboard does; the cluster stays.")
     private boolean dashboard;
 
-    @Option(
-            names = "--dry-run",
-            description =
-                    "Launch nothing. With --like, list what becomes of each setting. On DigitalOcean, check whether the launch is possible, and what it costs.")
+    @Option(names = "--dry-run", description = DRY_RUN)
     private boolean dryRun;
 
     @Mixin
@@ -136,7 +135,7 @@ public final class UpCommand extends CliCommand {
         if (topology.like().isEmpty()) {
             provider.requireCloudFor("--dry-run");
         } else if (dryRun) {
-            LikeSummary.listing(topology).forEach(json ? terminal::say : terminal::print);
+            options.choice().listing().forEach(json ? terminal::say : terminal::print);
         }
         if (provider.isCloud()) {
             launchOnDigitalOcean(topology, Binaries.choose(binaries, context.environment()));

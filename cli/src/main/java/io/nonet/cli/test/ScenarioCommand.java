@@ -11,6 +11,7 @@ import io.nonet.cli.command.KeyOptions;
 import io.nonet.cli.command.Table;
 import io.nonet.cli.launch.CloudRun;
 import io.nonet.cli.launch.TopologyOptions;
+import io.nonet.cli.launch.UpCommand;
 import io.nonet.cli.test.ScenarioSettings.OwnJob;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -212,9 +213,7 @@ public final class ScenarioCommand extends CliCommand {
         @Mixin
         private final CloudRun cloud = new CloudRun();
 
-        @Option(
-                names = "--dry-run",
-                description = "On DigitalOcean: only check whether the launch is possible, and what it costs.")
+        @Option(names = "--dry-run", description = UpCommand.DRY_RUN)
         private boolean dryRun;
 
         @Override
@@ -227,6 +226,16 @@ public final class ScenarioCommand extends CliCommand {
                     // First, so that an error in the job file is found before other scenarios have run.
                     .sorted(Comparator.comparing(scenario -> !scenario.name().equals(ScenarioSettings.OWN_JOB)))
                     .toList();
+            if (dryRun) {
+                List<String> listing = options.choice().listing();
+                if (listing.isEmpty() && !cloud.isChosen()) {
+                    throw wrong("--dry-run: expected with --on digitalocean only, or with --like");
+                }
+                listing.forEach(terminal::print);
+                if (!cloud.isChosen()) {
+                    return ExitCode.OK;
+                }
+            }
             JobCluster jobCluster = new JobCluster(context.host(), fit.settings(), options.choice());
             var unused = settings.settings().number(TrialKeys.SEED);
             if (job == null) {
@@ -307,9 +316,7 @@ public final class ScenarioCommand extends CliCommand {
             if (cloud.isChosen()) {
                 options.choice().ignoreBinaries();
             }
-            if (dryRun && !cloud.isChosen()) {
-                throw wrong("--dry-run: expected with --on digitalocean only");
-            }
+
             if (keep == Keep.ALWAYS && cloud.isChosen()) {
                 throw wrong(
                         "--keep always: expected without --on digitalocean, which removes its cluster; nonet up launches one that stays");

@@ -153,6 +153,9 @@ public final class TryCommand extends CliCommand {
             throw wrong(
                     "--dry-run: expected without --cluster, since it uses none; give its topology file with --config");
         }
+        if (dryRun && given.has(TopologyKeys.LIKE)) {
+            topology.listing().forEach(terminal::say);
+        }
         if (file.filter(named::areJobsOf).isPresent()) {
             return tryJobs(file.orElseThrow(), given, topology);
         }

@@ -31,10 +31,11 @@ public record ClientAgent(Cluster cluster, NodeSpec client) {
         }
     }
 
-    /** On a cluster like the user's the service is stopped with SIGINT, as by the vendor's unit. */
+    /** The service is stopped with SIGINT on a cluster like the user's, and elsewhere if the agent leaves on that. */
     private boolean leaves(JsonNode settings) {
-        return settings.path(cluster.topology().like().isPresent() ? "LeaveOnInt" : "LeaveOnTerm")
-                .asBoolean();
+        return settings.path("LeaveOnInt").asBoolean()
+                || (cluster.topology().like().isEmpty()
+                        && settings.path("LeaveOnTerm").asBoolean());
     }
 
     /** An agent that does not answer counts as one with the defaults. */

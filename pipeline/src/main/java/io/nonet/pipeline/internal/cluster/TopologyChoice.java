@@ -162,6 +162,13 @@ public final class TopologyChoice {
                         .isPresent();
     }
 
+    /** For a dry run: what becomes of each setting of the user's agents. Empty without their files. */
+    public List<String> listing() {
+        return inFile().or(() -> derived).flatMap(Topology::like).isPresent()
+                ? LikeSummary.listing(topology())
+                : List.of();
+    }
+
     /** Whether an option or the file names a layout. */
     public boolean choosesNodes() {
         return layout.isPresent()
