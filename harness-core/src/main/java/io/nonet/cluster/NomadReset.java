@@ -5,7 +5,6 @@ import io.nonet.client.nomad.Deployment;
 import io.nonet.client.nomad.HostVolumes.Volume;
 import io.nonet.client.nomad.JobStub;
 import io.nonet.client.nomad.Namespaces;
-import io.nonet.client.nomad.NodePools;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.client.nomad.SchedulerConfiguration;
@@ -82,13 +81,10 @@ final class NomadReset {
             }
         }
         if (VersionFacts.NODE_POOLS.holdsOnAllServers(topology)) {
-            nomad.nodePools().list().stream()
-                    .filter(pool -> !NodePools.BUILT_IN.contains(pool)
-                            && nomad.nodePools().nodes(pool).isEmpty())
-                    .forEach(pool -> {
-                        found.add("Nomad's node pool " + pool);
-                        nomad.nodePools().delete(pool);
-                    });
+            nomad.nodePools().unused().forEach(pool -> {
+                found.add("Nomad's node pool " + pool);
+                nomad.nodePools().delete(pool);
+            });
         }
         // Last: a namespace would leave its volumes behind.
         nomad.namespaces().list().stream()

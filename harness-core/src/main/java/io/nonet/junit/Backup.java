@@ -2,7 +2,6 @@ package io.nonet.junit;
 
 import io.nonet.client.ClientException;
 import io.nonet.client.consul.ConsulClient;
-import io.nonet.client.nomad.NodePools;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Cluster;
@@ -97,8 +96,7 @@ final class Backup {
                         .schedulerConfiguration()
                         .equals(cluster.nomadSystem().timers().initialScheduler())
                 || (VersionFacts.NODE_POOLS.holdsOnAllServers(cluster.topology())
-                        && !NodePools.BUILT_IN.containsAll(
-                                cluster.nomad().nodePools().list()))
+                        && !cluster.nomad().nodePools().unused().isEmpty())
                 || (VersionFacts.DYNAMIC_HOST_VOLUMES.holdsOnAllServers(cluster.topology())
                         && !nomad.hostVolumes().list().isEmpty());
     }

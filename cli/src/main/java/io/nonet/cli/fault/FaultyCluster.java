@@ -363,7 +363,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         print(indent + readyAgain(readiness.heal(RECOVERY_LIMIT)));
     }
 
-    /** @param took empty if Nonet has helped */
+    /** The words for a recovery, which has no time if Nonet has helped. */
     public static String readyAgain(Optional<Duration> took) {
         return "ready again after " + took.map(HumanText::seconds).orElse("help by Nonet");
     }

@@ -44,4 +44,11 @@ public final class NodePools {
     }
 
     private record Named(String name) {}
+
+    /** The names of those that are not built in and have no node. */
+    public List<String> unused() {
+        return list().stream()
+                .filter(pool -> !BUILT_IN.contains(pool) && nodes(pool).isEmpty())
+                .toList();
+    }
 }

@@ -11,6 +11,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.jobs.internal.ClientAgent;
 import io.nonet.junit.Story;
+import io.nonet.topology.Agent;
 import io.nonet.topology.Driver;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.config.MachineFile;
@@ -71,9 +72,8 @@ final class ClientRestart {
         machine.write(files);
         if (registry.isGiven() && cluster.topology().drivers(machine.node()).contains(Driver.DOCKER)) {
             if (registry.login().isPresent()) {
-                String plugins = cluster.topology().like().isPresent()
-                        ? NodeFiles.NOMAD.replace(".json", ".production.hcl")
-                        : NodeFiles.NOMAD;
+                String plugins =
+                        cluster.topology().like().isPresent() ? NodeFiles.behaviour(Agent.NOMAD) : NodeFiles.NOMAD;
                 machine.run(
                         TIMEOUT,
                         "cannot give Nomad the registry login",

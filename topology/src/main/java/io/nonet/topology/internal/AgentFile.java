@@ -193,7 +193,10 @@ public record AgentFile(String path, Agent agent, AgentSettings settings) {
     /** Without the key, the agent is started with the flag {@code -server}. */
     boolean makesServer() {
         return agent == Agent.CONSUL
-                ? settings.isOn("server", settings.positive("bootstrap_expect").isPresent() && isNamedServer())
+                ? settings.isOn(
+                        "server",
+                        settings.positive("bootstrap_expect").isPresent()
+                                && (isNamedServer() || settings.has("data_dir")))
                 : settings.isOn(
                         "server.enabled", settings.has("data_dir") && settings.has("server") && isNamedServer());
     }

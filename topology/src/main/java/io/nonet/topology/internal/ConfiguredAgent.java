@@ -41,7 +41,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
                             && withRole.isEmpty()
                             && !isCommon
                             && !folder.isEmpty()
-                            && files.stream().anyMatch(ConfiguredAgent::isWhole)) {
+                            && (folder.endsWith(".d/") || files.stream().anyMatch(ConfiguredAgent::isWhole))) {
                         found.add(of(folder, files));
                     } else {
                         withRole.forEach(file -> found.add(of(file.path(), List.of(file))));
@@ -56,7 +56,7 @@ record ConfiguredAgent(Agent agent, String origin, boolean isServer, boolean isC
         if (agent == Agent.CONSUL && found.stream().noneMatch(ConfiguredAgent::isClient)) {
             // As in the vendor's guide, where servers have one file more than clients.
             fragments.stream()
-                    .filter(file -> isWhole(file) && !file.isNamedServer())
+                    .filter(file -> file.isNamedClient() || (isWhole(file) && !file.isNamedServer()))
                     .findFirst()
                     .ifPresent(file -> found.add(new ConfiguredAgent(agent, file.path(), false, true, List.of())));
         }

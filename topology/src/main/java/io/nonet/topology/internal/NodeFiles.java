@@ -100,6 +100,11 @@ public final class NodeFiles {
         return files.files;
     }
 
+    /** The file with the user's behaviour, which an agent reads right after Nonet's. */
+    public static String behaviour(Agent agent) {
+        return "/etc/%1$s.d/%1$s.production.hcl".formatted(agent.label());
+    }
+
     /** The text of a user's file on a node. Its reserved ports replace Nonet's, so it gets those of the links, which are among the dynamic ones. */
     public static String textOf(ConfigurationFile file) {
         return file.text().replaceAll("(?i)\\breserved_ports\"?\\s*[=:]\\s*\"(?= *\\d)", "$0" + LINK_PORTS + ",");

@@ -56,8 +56,8 @@ final class UserBehaviour {
             config.remove("connect");
         }
         if (!settings.isEmpty()) {
-            // The agent reads it right after Nonet's.
-            files.file(path.replace(".json", ".production.hcl"), ConfigurationWriter.write(settings), NodeFiles.SECRET);
+
+            files.file(NodeFiles.behaviour(agent), ConfigurationWriter.write(settings), NodeFiles.SECRET);
         }
     }
 

@@ -58,7 +58,7 @@ class DerivedClusterTest {
                 "core/etc/nomad.d/nomad.hcl",
                 SERVER,
                 "edge/etc/consul.d/consul.hcl",
-                CONSUL_CLIENT + "log_level = \"WARN\"",
+                "log_level = \"WARN\"",
                 "edge/etc/nomad.d/nomad.hcl",
                 CLIENT + "datacenter = \"East_1\"",
                 "edge/etc/nomad.d/raw.hcl",

@@ -75,8 +75,8 @@ public final class TopologyChoice {
     private Optional<String> binaries;
     private boolean isRead;
 
-    /** What has been said about the agents' files, also by the choices that this one has lent its file to. */
-    private final Set<List<String>> told;
+    /** The agents' folders that have been summed up, also by the choices that this one has lent its file to. */
+    private final Set<String> told;
 
     /** The cluster of {@code --like}. */
     private Optional<Topology> derived = Optional.empty();
@@ -505,9 +505,8 @@ public final class TopologyChoice {
 
     private Topology usable(Topology topology) {
         VersionCheck.requireUsable(topology);
-        List<String> summary = LikeSummary.brief(topology);
-        if (told.add(summary)) {
-            summary.forEach(line -> host.say("nonet: " + line));
+        if (topology.like().isPresent() && told.add(topology.like().get().folder())) {
+            LikeSummary.brief(topology).forEach(line -> host.say("nonet: " + line));
         }
         return withOwnVault(topology);
     }

@@ -153,7 +153,7 @@ public final class FaultSteps {
         evaluateSkippedJobs();
     }
 
-    /** @throws InconclusiveException if the cluster has not healed by itself, for which no job is to blame */
+    /** Throws an {@link InconclusiveException} if the cluster has not healed by itself, for which no job is to blame */
     public void requireHealed() {
         if (!unhealed.isEmpty()) {
             throw new InconclusiveException(notHealed());
