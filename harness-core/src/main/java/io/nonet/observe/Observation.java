@@ -988,6 +988,39 @@ public sealed interface Observation {
     }
 
     /**
+     * {@code command-started}: a command of {@code nonet} has begun to work on a kept cluster.
+     *
+     * @param words as typed after {@code nonet}, without {@code --name}; what may be secret is masked
+     */
+    @JsonTypeName("command-started")
+    record CommandStarted(List<String> words) implements Observation {
+        public CommandStarted {
+            words = List.copyOf(words);
+        }
+    }
+
+    /**
+     * {@code command-input}: that command reads something on the user's computer.
+     *
+     * @param name the path of a file or folder as typed, or {@link #STANDARD_INPUT}
+     * @param copy its copy, relative to the run's folder; empty if none is kept, as of what is large or may be secret
+     */
+    @JsonTypeName("command-input")
+    record CommandInput(String name, Optional<String> copy) implements Observation {
+        /** The name for a pipe, a redirected file or a terminal. */
+        public static final String STANDARD_INPUT = "-";
+
+        public CommandInput {
+            requireNonNull(name, "name");
+            requireNonNull(copy, "copy");
+        }
+    }
+
+    /** {@code command-ended}: that command has ended; missing if it was interrupted or killed. */
+    @JsonTypeName("command-ended")
+    record CommandEnded(int exitCode) implements Observation {}
+
+    /**
      * {@code log-line}: a line from an agent's log; untrusted text.
      *
      * @param text without its line end; cut at {@link #TEXT_LIMIT}, with a mark at the end. Secrets are not redacted here; apply a

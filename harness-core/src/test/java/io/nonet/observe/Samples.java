@@ -103,6 +103,9 @@ final class Samples {
                     List.of(),
                     List.of(new JobTried.Advice("update", "why", "update {}"))),
             new Observation.TestEnded("pays()", false, Optional.of("ShopTest.java:18"), "java.lang.AssertionError"),
+            new Observation.CommandStarted(List.of("kill", "leader:consul")),
+            new Observation.CommandInput("peers.json", Optional.of("commands/1/peers.json")),
+            new Observation.CommandEnded(0),
             new Observation.RoundRecorded("killed-task", Map.of("jobs", List.of(Map.of("file", "web.nomad")))),
             new Fault(
                     "cut-1", "partition", List.of("consul-0>consul-1:8300"), FaultStage.HEAL_PROVED, Optional.empty()),

@@ -1,0 +1,64 @@
+package io.nonet.observe.internal;
+
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observations;
+import io.nonet.observe.RunFileException;
+import io.nonet.observe.RunFileReader;
+import io.nonet.observe.TimedObservation;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The run of a cluster that {@code nonet up} has left running. Its {@code run.json} ends with the launch. Each later command writes a run file
+ * of its own in {@code commands/}, so commands need no lock, and one that is killed cannot spoil what the others record.
+ *
+ * @param folder the run's folder
+ */
+public record KeptRun(Path folder) {
+    public KeptRun {
+        folder = folder.toAbsolutePath().normalize();
+    }
+
+    /** The run to which this {@code run.json} belongs. If it is not that of a kept cluster, it has no commands. */
+    public static KeptRun of(Path runFile) {
+        return new KeptRun(runFile.toAbsolutePath().resolveSibling("."));
+    }
+
+    public Path commandsFolder() {
+        return folder.resolve("commands");
+    }
+
+    /** Whether commands are missing at the end, since the record has reached its size limit. */
+    public boolean isFull() {
+        return Files.exists(commandsFolder().resolve("full"));
+    }
+
+    /** The commands after the launch, in the order in which they began. Those of several shells may overlap. */
+    public List<RecordedCommand> commands() {
+        List<RecordedCommand> commands = new ArrayList<>();
+        File[] files = commandsFolder().toFile().listFiles((parent, name) -> name.endsWith(".json"));
+        for (File file : files == null ? new File[0] : files) {
+            List<TimedObservation<?>> seen = read(file.toPath());
+            if (!seen.isEmpty() && seen.get(0).observation() instanceof Observation.CommandStarted) {
+                commands.add(new RecordedCommand(folder, new Observations(seen)));
+            }
+        }
+        commands.sort(Comparator.comparing(RecordedCommand::started));
+        return commands;
+    }
+
+    /** The observations after {@code run-started}, as far as they can be read. */
+    private static List<TimedObservation<?>> read(Path file) {
+        List<TimedObservation<?>> seen = new ArrayList<>();
+        try {
+            RunFileReader.read(file, seen::add);
+        } catch (RunFileException e) {
+            // Its process was killed before its first line, or the computer lost power.
+        }
+        return seen.isEmpty() ? seen : seen.subList(1, seen.size());
+    }
+}
