@@ -28,11 +28,14 @@ import io.nonet.topology.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
@@ -91,23 +94,46 @@ public class Chaos {
      *     message says so
      */
     public Injection inject(Fault fault) {
-        Fault supported = adaptToKernel(fault);
-        Mechanism mechanism = mechanism(supported);
-        mechanism.checkApplies();
-        boolean isNetworkFault = supported instanceof NetworkFault || supported instanceof TaskPartition;
-        if (isNetworkFault) {
-            // Not under the lock: probing links takes a while, and a link can have several faults.
-            mechanism.checkBefore();
-        }
-        Injection injection = journal.locked(() -> {
-            if (!isNetworkFault) {
-                // Under the lock: a process or machine can have only one fault.
+        return injectAll(List.of(fault)).each().get(0);
+    }
+
+    /**
+     * Injects several faults, or none if one fails. It checks all targets first, and then hits all agents and machines at the same time.
+     * Faults of traffic come just before that, one by one. Otherwise as {@link #inject}.
+     *
+     * @throws UnsupportedFaultException also if two faults would hit the same agent
+     */
+    public Injections injectAll(List<? extends Fault> faults) {
+        Map<Fault, Mechanism> mechanisms = new LinkedHashMap<>();
+        faults.forEach(fault -> mechanisms.computeIfAbsent(adaptToKernel(fault), this::mechanism));
+        mechanisms.values().forEach(Mechanism::checkApplies);
+        List<Fault> supported = List.copyOf(mechanisms.keySet());
+        requireSeparate(supported);
+        List<Mechanism> onNodes = new ArrayList<>();
+        mechanisms.forEach((fault, mechanism) -> {
+            if (fault instanceof NodeFault) {
+                onNodes.add(mechanism);
+            } else if (!(fault instanceof ServiceFault)) {
+                // Not under the lock: probing links takes a while, and a link can have several faults.
                 mechanism.checkBefore();
             }
-            return recordAndInject(supported, mechanism);
         });
-        injection.record(FaultStage.INJECTED, supported.deed());
-        return injection;
+        return journal.lockedFor(supported, () -> {
+            // Under the lock: a process or machine can have only one fault.
+            Parallel.forEach(onNodes, Mechanism::checkBefore);
+            return recordAndInject(mechanisms);
+        });
+    }
+
+    private static void requireSeparate(List<Fault> faults) {
+        Set<String> broken = new HashSet<>();
+        for (Fault fault : faults) {
+            for (String agent : fault.footprint().breaks()) {
+                if (fault instanceof NodeFault && !broken.add(agent)) {
+                    throw new UnsupportedFaultException("Two of these faults would hit " + agent + ". Leave one out.");
+                }
+            }
+        }
     }
 
     /** Drops all traffic between a node's agents and the other nodes. Your tests still reach the agents, and requests their tasks. */
@@ -175,26 +201,64 @@ public class Chaos {
         }
     }
 
-    /** Records the fault before it injects it, so that other processes can heal it if this one is killed. */
-    private Injection recordAndInject(Fault fault, Mechanism mechanism) {
-        long orderedAt = cluster.timeline().nanos();
-        ActiveFault added = journal.add(fault, cluster.timeline().instant());
-        mechanism.id = added.id();
+    /** Records each fault before it injects it, so that other processes can heal it if this one is killed. */
+    private Injections recordAndInject(Map<Fault, Mechanism> mechanisms) {
+        List<Injection> recorded = new ArrayList<>();
+        Set<Injection> inPlace = ConcurrentHashMap.newKeySet();
+        Consumer<Injection> strike = injection -> {
+            injection.mechanism.inject();
+            inPlace.add(injection);
+            injection.record(FaultStage.INJECTED, injection.fault().deed());
+        };
         try {
-            mechanism.inject();
-            return new Injection(this, added, mechanism, orderedAt);
+            List<Injection> onNodes = new ArrayList<>();
+            mechanisms.forEach((fault, mechanism) -> {
+                if (fault instanceof ServiceFault) {
+                    // Only now: the same calls can have only one fault, also among these.
+                    mechanism.checkBefore();
+                }
+                long orderedAt = cluster.timeline().nanos();
+                ActiveFault added = journal.add(fault, cluster.timeline().instant());
+                mechanism.id = added.id();
+                Injection injection = new Injection(this, added, mechanism, orderedAt);
+                recorded.add(injection);
+                if (fault instanceof NodeFault) {
+                    onNodes.add(injection);
+                } else {
+                    // It takes the journal's other faults of traffic to be in place.
+                    strike.accept(injection);
+                }
+            });
+            Parallel.forEach(onNodes, strike);
+            return new Injections(recorded);
         } catch (RuntimeException e) {
-            String message = "Cannot inject " + fault.description() + ": " + e.getMessage();
-            try {
-                mechanism.heal();
-                journal.remove(added.id());
-            } catch (RuntimeException second) {
-                e.addSuppressed(second);
-                // The fault stays in the journal, so that it can be healed later.
-                message += " Parts of it may still be in place; heal " + added.id() + ".";
-            }
-            throw new FaultException(message, e);
+            throw undo(recorded, inPlace, e);
         }
+    }
+
+    /** Heals what a failed injection has left; returns the exception for the caller. */
+    private RuntimeException undo(List<Injection> recorded, Set<Injection> inPlace, RuntimeException cause) {
+        List<String> failed = new ArrayList<>();
+        StringBuilder left = new StringBuilder();
+        for (Injection injection : recorded) {
+            try {
+                if (inPlace.contains(injection)) {
+                    injection.healUnderLock();
+                } else {
+                    failed.add(injection.fault().description());
+                    injection.mechanism.heal();
+                    journal.remove(injection.id());
+                }
+            } catch (RuntimeException second) {
+                cause.addSuppressed(second);
+                // The fault stays in the journal, so that it can be healed later.
+                left.append(" Parts of it may still be in place; heal " + injection.id() + ".");
+            }
+        }
+        return failed.isEmpty()
+                ? cause
+                : new FaultException(
+                        "Cannot inject " + String.join(", ", failed) + ": " + cause.getMessage() + left, cause);
     }
 
     private Fault adaptToKernel(Fault fault) {
@@ -386,8 +450,8 @@ public class Chaos {
 
         Healed run() {
             List<Injection> healed = journal.locked(this::heal);
-            healed.forEach(injection -> attempt(injection::awaitHealed));
-            leftoverChecks.forEach(mechanism -> attempt(mechanism::awaitHealed));
+            new Injections(healed).forEach(injection -> attempt(injection::awaitHealed));
+            Parallel.forEach(leftoverChecks, mechanism -> attempt(mechanism::awaitHealed));
             if (!failures.isEmpty()) {
                 throw new FaultException("Not everything could be healed: " + String.join("; ", failures));
             }
@@ -401,19 +465,16 @@ public class Chaos {
             // Machines first: services cannot be repaired while their machine is off.
             List<Machine> off = cluster.machinesOff();
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));
-            List<Injection> healed = new ArrayList<>();
-            for (ActiveFault fault : known) {
-                Mechanism mechanism = mechanism(fault);
-                if (attempt(mechanism::heal)) {
-                    journal.remove(fault.id());
-                    mechanism.vacuity().ifPresent(why -> cluster.timeline()
-                            .record(Observation.Step.warning(fault.id() + ": " + why)));
-                    Injection injection = new Injection(
-                            Chaos.this, fault, mechanism, cluster.timeline().nanos());
+            List<Injection> healed = Collections.synchronizedList(new ArrayList<>());
+            new Injections(known.stream().map(Chaos.this::injection).toList()).forEach(injection -> {
+                if (attempt(injection.mechanism::heal)) {
+                    journal.remove(injection.id());
+                    injection.mechanism.vacuity().ifPresent(why -> cluster.timeline()
+                            .record(Observation.Step.warning(injection.id() + ": " + why)));
                     injection.record(FaultStage.HEALED, "healed together with all others");
                     healed.add(injection);
                 }
-            }
+            });
             List<Machine> on = new ArrayList<>(cluster.machines());
             on.removeAll(off);
             Parallel.map(on, machine -> attempt(() -> repairServices(machine)));

@@ -21,7 +21,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,11 @@ record FaultJournal(ClusterDirectory directory) {
     private static final TypeReference<List<ActiveFault>> FAULTS = new TypeReference<>() {};
     /** Threads of one process need their own lock: they cannot wait for a lock on a file, but get an exception. */
     private static final Object PROCESS_LOCK = new Object();
+
+    private static final Object LIST_LOCK = new Object();
+
+    /** The byte of the lock file that stands for all traffic. Each node has one after it. */
+    private static final long TRAFFIC = 0;
 
     /** The active faults, oldest first; empty if nothing was ever injected. */
     List<ActiveFault> read() {
@@ -84,28 +92,35 @@ record FaultJournal(ClusterDirectory directory) {
         return one.id().equals(other.id()) && one.since().equals(other.since());
     }
 
-    /** Adds a fault with a new id. Call it only within {@link #locked}. */
+    /** Adds a fault with a new id. Call it only within {@link #locked} or {@link #lockedFor}. */
     ActiveFault add(Fault fault, Instant since) {
-        ActiveFault added = new ActiveFault("f" + nextNumber(), fault, since, Optional.empty());
-        write(Stream.concat(read().stream(), Stream.of(added)).toList());
-        return added;
+        return edit(() -> {
+            ActiveFault added = new ActiveFault("f" + nextNumber(), fault, since, Optional.empty());
+            write(Stream.concat(read().stream(), Stream.of(added)).toList());
+            return added;
+        });
     }
 
-    /** Call it only within {@link #locked}. */
+    /** Call it only within {@link #locked} or {@link #lockedFor}. */
     void remove(String id) {
-        write(read().stream().filter(fault -> !fault.id().equals(id)).toList());
+        edit(() -> {
+            write(read().stream().filter(fault -> !fault.id().equals(id)).toList());
+            return id;
+        });
     }
 
     /** Adds to a fault how its effect was verified. */
     void saveProof(ActiveFault fault, String proof) {
-        locked(() -> {
-            write(read().stream()
-                    .map(known -> isSame(known, fault)
-                            ? new ActiveFault(known.id(), known.fault(), known.since(), Optional.of(proof))
-                            : known)
-                    .toList());
-            return proof;
-        });
+        lockedFor(
+                List.of(fault.fault()),
+                () -> edit(() -> {
+                    write(read().stream()
+                            .map(known -> isSame(known, fault)
+                                    ? new ActiveFault(known.id(), known.fault(), known.since(), Optional.of(proof))
+                                    : known)
+                            .toList());
+                    return proof;
+                }));
     }
 
     /**
@@ -141,23 +156,67 @@ record FaultJournal(ClusterDirectory directory) {
      * a machine.
      */
     <T> T locked(Supplier<T> change) {
-        Path file = directory.faultsLock();
+        return change(FileChannel::lock, change);
+    }
+
+    /**
+     * Like {@link #locked}, but other processes may meanwhile change faults that have nothing to do with these. So an agent that takes a
+     * minute to stop delays no fault of another node.
+     */
+    <T> T lockedFor(List<Fault> faults, Supplier<T> change) {
+        // All processes lock in the same order, so none waits for one that waits for it.
+        SortedMap<Long, Boolean> isShared = new TreeMap<>();
+        for (Fault fault : faults) {
+            if (fault instanceof NodeFault onNode) {
+                isShared.put(TRAFFIC + 1 + Integer.toUnsignedLong(onNode.node().hashCode()), false);
+            } else {
+                isShared.put(TRAFFIC, false);
+            }
+            if (fault instanceof MachineFault) {
+                // A machine that starts gets the rules of all faults of traffic.
+                isShared.putIfAbsent(TRAFFIC, true);
+            }
+        }
+        return change(
+                channel -> {
+                    for (Map.Entry<Long, Boolean> part : isShared.entrySet()) {
+                        channel.lock(part.getKey(), 1, part.getValue());
+                    }
+                },
+                change);
+    }
+
+    private <T> T change(Locking locking, Supplier<T> change) {
         return Waiting.uninterruptibly(() -> {
             synchronized (PROCESS_LOCK) {
-                try (FileChannel channel = OwnerOnly.openForLock(file)) {
-                    // Closing the file releases its lock.
-                    channel.lock();
-                    return change.get();
-                } catch (NoSuchFileException e) {
-                    throw new EnvironmentUnusableException(
-                            "The cluster was removed meanwhile: there is no folder " + directory.path() + ".",
-                            "Launch it again with nonet up.",
-                            e);
-                } catch (IOException e) {
-                    throw unusable("lock", file, e);
-                }
+                return holding(directory.faultsLock(), locking, change);
             }
         });
+    }
+
+    private <T> T edit(Supplier<T> edit) {
+        synchronized (LIST_LOCK) {
+            return holding(directory.faultListLock(), FileChannel::lock, edit);
+        }
+    }
+
+    private interface Locking {
+        void lock(FileChannel channel) throws IOException;
+    }
+
+    private <T> T holding(Path file, Locking locking, Supplier<T> work) {
+        try (FileChannel channel = OwnerOnly.openForLock(file)) {
+            // Closing the file releases its locks.
+            locking.lock(channel);
+            return work.get();
+        } catch (NoSuchFileException e) {
+            throw new EnvironmentUnusableException(
+                    "The cluster was removed meanwhile: there is no folder " + directory.path() + ".",
+                    "Launch it again with nonet up.",
+                    e);
+        } catch (IOException e) {
+            throw unusable("lock", file, e);
+        }
     }
 
     private static EnvironmentUnusableException unusable(String verb, Path file, IOException cause) {

@@ -14,6 +14,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.awaitility.core.ConditionTimeoutException;
 import org.slf4j.Logger;
@@ -27,11 +28,11 @@ import org.slf4j.LoggerFactory;
 public final class Injection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Injection.class);
 
-    private final Chaos chaos;
+    final Chaos chaos;
     private final ActiveFault active;
-    private final Mechanism mechanism;
+    final Mechanism mechanism;
     private final long orderedAt;
-    private boolean healed;
+    private volatile boolean healed;
     private volatile Optional<NodeSpec> awaitedAtClose = Optional.empty();
 
     Injection(Chaos chaos, ActiveFault active, Mechanism mechanism, long orderedAt) {
@@ -82,35 +83,46 @@ public final class Injection implements AutoCloseable {
      *
      * @throws FaultException if it cannot be healed; it then stays in the list of active faults
      */
-    public synchronized void heal() {
+    public void heal() {
+        new Injections(List.of(this)).heal();
+    }
+
+    boolean isHealed() {
+        return healed;
+    }
+
+    void healUnderLock() {
         if (healed) {
             return;
         }
-        Optional<String> detail = chaos.journal.locked(() -> {
-            Optional<ActiveFault> known = chaos.journal.find(active);
-            if (known.isEmpty()) {
-                return isRecordedAsHealed() ? Optional.empty() : Optional.of(ENDED_EARLY);
-            }
-            boolean lost = known.get().proof().isPresent() && isLost();
-            try {
-                mechanism.heal();
-            } catch (LinkException | MachineException | ConditionTimeoutException e) {
-                throw new FaultException("Cannot heal " + label() + ": " + e.getMessage(), e);
-            }
-            chaos.journal.remove(id());
-            return Optional.of(
-                    lost
-                            ? ENDED_EARLY
-                                    + mechanism
-                                            .whyLost()
-                                            .map(why -> " (" + why + ")")
-                                            .orElse("")
-                            : "healed");
-        });
+        Optional<String> detail = remove();
         healed = true;
         detail.ifPresent(how -> record(FaultStage.HEALED, how));
         detail.filter(how -> how.startsWith(ENDED_EARLY))
                 .ifPresent(how -> LOG.warn("Fault {} {} was no longer in place: {}", id(), fault().description(), how));
+    }
+
+    /** Returns how it has ended; empty if the run has that already. */
+    private Optional<String> remove() {
+        Optional<ActiveFault> known = chaos.journal.find(active);
+        if (known.isEmpty()) {
+            return isRecordedAsHealed() ? Optional.empty() : Optional.of(ENDED_EARLY);
+        }
+        boolean lost = known.get().proof().isPresent() && isLost();
+        try {
+            mechanism.heal();
+        } catch (LinkException | MachineException | ConditionTimeoutException e) {
+            throw new FaultException("Cannot heal " + label() + ": " + e.getMessage(), e);
+        }
+        chaos.journal.remove(id());
+        return Optional.of(
+                lost
+                        ? ENDED_EARLY
+                                + mechanism
+                                        .whyLost()
+                                        .map(why -> " (" + why + ")")
+                                        .orElse("")
+                        : "healed");
     }
 
     private boolean isLost() {

@@ -9,9 +9,11 @@ import io.nonet.client.RaftStatistics;
 import io.nonet.client.ServerHealth;
 import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
+import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import java.net.URI;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * All Consul agents of a cluster, or all its Nomad agents. Both find each other by gossip, and their servers elect a leader by Raft.
@@ -202,14 +205,65 @@ public class AgentSystem {
     public Optional<NodeSpec> follower() {
         try {
             NodeSpec leader = majorityLeader();
-            return servers().stream()
-                    .filter(server -> !server.equals(leader))
-                    .filter(server -> leaderSeenBy(server, shortLimit()).words().equals(leader.name()))
-                    .findFirst()
-                    .or(() -> Optional.of(leader));
+            return followersOf(leader).stream().findFirst().or(() -> Optional.of(leader));
         } catch (NoAgreedLeaderException e) {
             return Optional.empty();
         }
+    }
+
+    /** The other servers that name this leader. */
+    List<NodeSpec> followersOf(NodeSpec leader) {
+        Map<NodeSpec, Boolean> follows = Parallel.byItem(
+                servers(),
+                server -> !server.equals(leader)
+                        && findLeader(
+                                        List.of(server),
+                                        shortLimit(),
+                                        (named, answers) -> answers.containsValue(named.name()))
+                                .leader()
+                                .equals(Optional.of(leader)));
+        follows.values().removeIf(doesFollow -> !doesFollow);
+        return List.copyOf(follows.keySet());
+    }
+
+    /**
+     * The leader of the majority, after an election if one is due and enough servers answer for it.
+     *
+     * @throws NoAgreedLeaderException if there is none then
+     */
+    NodeSpec awaitLiveLeader() {
+        Poll poll = findLiveLeader();
+        if (poll.leader().isEmpty()
+                && Collections.frequency(Parallel.map(servers(), this::answers), true)
+                        > servers().size() / 2) {
+            try {
+                poll = Waiting.await(agent.title() + " elects a leader")
+                        .atMost(timers().election().plus(shortLimit()))
+                        .until(this::findLiveLeader, next -> next.leader().isPresent());
+            } catch (ConditionTimeoutException e) {
+                poll = findLiveLeader();
+            }
+        }
+        if (poll.leader().isEmpty()) {
+            throw new NoAgreedLeaderException(agent.title(), "most", poll.answers());
+        }
+        return poll.leader().get();
+    }
+
+    /** Followers go on naming a lost leader for some seconds, so it must agree, unless a fault only hides it from this host. */
+    private Poll findLiveLeader() {
+        return findLeader(
+                servers(),
+                shortLimit(),
+                (server, answers) -> Collections.frequency(answers.values(), server.name())
+                                > servers().size() / 2
+                        && (server.name().equals(answers.get(server)) || isHidden(server)));
+    }
+
+    private boolean isHidden(NodeSpec server) {
+        List<RecordedFault> faults = cluster.directory().readFaults();
+        return faults.stream().anyMatch(fault -> fault.silences(Link.HOST, server, service()))
+                && faults.stream().noneMatch(fault -> fault.breaks(server, service()));
     }
 
     private NodeSpec leader(List<NodeSpec> asked, int needed, Duration limit) {

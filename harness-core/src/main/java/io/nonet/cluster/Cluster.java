@@ -11,6 +11,7 @@ import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.internal.TokenNames;
 import java.net.URI;
 import java.time.Duration;
@@ -86,6 +87,45 @@ public final class Cluster implements AutoCloseable {
 
     Provisioner provisioner() {
         return provisioner;
+    }
+
+    /**
+     * The nodes that these words stand for now, each once, in the order of the words. They are the words of the command line:
+     *
+     * <ul>
+     *   <li>a node's name, or several words with commas between them;
+     *   <li>a role such as {@code nomad-client}, {@code datacenter:NAME}, or {@code all}, which include nodes that are down;
+     *   <li>{@code leader:consul}, whom most servers follow; during an election this waits for its end;
+     *   <li>{@code followers:consul} for the servers that answer and name that leader, or {@code follower:consul} for one of them that
+     *       no earlier word has chosen; and the same three for {@code nomad}.
+     * </ul>
+     *
+     * @throws TopologyException if a word is unknown, or no node has the role; the message lists the choices
+     * @throws NoAgreedLeaderException if a word needs a leader, and there is none
+     * @throws EnvironmentUnusableException if there is no such follower
+     */
+    public List<NodeSpec> nodes(String... words) {
+        return resolve(List.of(words)).stream().map(NamedNode::node).distinct().toList();
+    }
+
+    /**
+     * The one node that a word of {@link #nodes} stands for.
+     *
+     * @throws TopologyException if it stands for several
+     */
+    public NodeSpec node(String word) {
+        List<NodeSpec> nodes = nodes(word);
+        if (nodes.size() > 1) {
+            String names = NodeResolver.names(nodes);
+            throw new TopologyException(word, "one node", names)
+                    .saying("only one node is possible here. Name one of " + names + ".");
+        }
+        return nodes.get(0);
+    }
+
+    /** Like {@link #nodes}, with the role by which each was chosen. A node comes once for each such role. */
+    public List<NamedNode> resolve(List<String> words) {
+        return new NodeResolver(this, agent -> agent == Agent.CONSUL ? consulSystem() : nomadSystem()).resolve(words);
     }
 
     /** All machines that exist, in node order. */

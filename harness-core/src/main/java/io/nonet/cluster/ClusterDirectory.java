@@ -283,6 +283,11 @@ public record ClusterDirectory(Path path) {
         return path.resolve("faults.lock");
     }
 
+    /** Locked while a process rewrites the list of {@link #faults}. */
+    public Path faultListLock() {
+        return path.resolve("fault-list.lock");
+    }
+
     /** The lock file for tests of the cluster. */
     Path useLock() {
         return path.resolve("use.lock");
@@ -425,6 +430,7 @@ public record ClusterDirectory(Path path) {
                 faults(),
                 lastFault(),
                 faultsLock(),
+                faultListLock(),
                 useLock(),
                 versions(),
                 authority(),

@@ -15,6 +15,10 @@ public final class NoAgreedLeaderException extends RuntimeException {
         super(system + " has no leader that " + needed + " agents name: " + byAnswer(answers));
     }
 
+    NoAgreedLeaderException(NoAgreedLeaderException cause, String remedy) {
+        super(cause.getMessage() + "\n  What to do: " + remedy, cause);
+    }
+
     /** Such as {@code consul-0: none; consul-1, consul-2: consul-2}. */
     private static String byAnswer(Map<NodeSpec, String> answers) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();

@@ -144,17 +144,37 @@ public final class Operations {
      * @throws NotReadyException if a system that had a leader has none afterwards
      */
     public void restarting(NodeSpec node, List<Service> services, Runnable restart) {
+        restarting(Map.of(node, services), restart);
+    }
+
+    /**
+     * The same for several nodes at the same time. It is refused only if it would be for one of them alone: whoever restarts most servers
+     * at once asks for an election.
+     */
+    public void restarting(Map<NodeSpec, List<Service>> services, Runnable restart) {
         List<AgentSystem> led = new ArrayList<>();
         for (AgentSystem system : cluster.systems()) {
-            if (services.contains(system.service()) && node.runs(system.agent())) {
-                if (!services.contains(Service.CONSUL)) {
-                    faultThatBlocks(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
+            List<NodeSpec> nodes = new ArrayList<>();
+            services.forEach((node, restarted) -> {
+                if (restarted.contains(system.service()) && node.runs(system.agent())) {
+                    nodes.add(node);
+                    if (!restarted.contains(Service.CONSUL)) {
+                        faultThatBlocks(node, system.agent()).ifPresent(fault -> refuseFor(fault, node, system));
+                    }
                 }
-                requireStartable(system.agent(), List.of(node));
-                requireQuorum(system, List.of(List.of(node)), Absence.RESTART);
-                if (system.servers().contains(node) && isLed(system)) {
-                    led.add(system);
-                }
+            });
+            requireStartable(system.agent(), nodes);
+            requireQuorum(system, nodes.stream().map(List::of).toList(), Absence.RESTART);
+            long servers = nodes.stream().filter(system.servers()::contains).count();
+            if (servers > 0 && isLed(system)) {
+                led.add(system);
+            }
+            if (servers > 1 && servers * 2 >= system.servers().size()) {
+                procedure.warn("%s has no quorum while %d of its %d servers restart."
+                        .formatted(
+                                system.agent().title(),
+                                servers,
+                                system.servers().size()));
             }
         }
         restart.run();

@@ -54,7 +54,9 @@ public final class OwnerOnly {
     /** Opens a lock file; creates it if it does not exist. */
     public static FileChannel openForLock(Path file) throws IOException {
         return FileChannel.open(
-                file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), permissions(file, "rw-------"));
+                file,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                permissions(file, "rw-------"));
     }
 
     private static FileAttribute<?>[] permissions(Path path, String permissions) {
