@@ -21,6 +21,7 @@ import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.observe.FaultStage;
 import io.nonet.observe.Observation;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
@@ -430,16 +431,23 @@ public class Chaos {
 
     /**
      * Heals all faults, and verifies that they are gone. Also repairs faults that Nonet has no record of: machines that are off, agents
-     * that are down or frozen, failing disks, and links with leftover faults.
+     * that are down or frozen, failing disks, and links with leftover faults. {@link Cluster#disableRepair} turns that off.
      *
      * @throws FaultException if something could not be healed; everything else was
      */
     public Healed healAll() {
-        return new Repair().run();
+        return new Repair(false).run();
+    }
+
+    /** Starts a cluster that was stopped: like {@link #healAll}, but it starts all machines even if repair is disabled. */
+    public Healed startAndHealAll() {
+        return new Repair(true).run();
     }
 
     /** Heals everything once: the faults in the journal, and whatever else keeps machines from working. */
     private final class Repair {
+        private static final String RESTORE = "restore what no recorded fault has broken";
+
         /** What was wrong although no fault in the journal caused it, such as {@code consul-0 was off}. */
         private final List<String> leftovers = Collections.synchronizedList(new ArrayList<>());
 
@@ -448,10 +456,31 @@ public class Chaos {
 
         private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
+        private final boolean repairs = !Help.isDisabled(cluster.timeline());
+        private final boolean startsAll;
+
+        /** Those of the leftovers that the caller has asked for, and that are no help. */
+        private final List<String> ordered = new ArrayList<>();
+
+        Repair(boolean startsAll) {
+            this.startsAll = startsAll;
+        }
+
         Healed run() {
             List<Injection> healed = journal.locked(this::heal);
             new Injections(healed).forEach(injection -> attempt(injection::awaitHealed));
-            Parallel.forEach(leftoverChecks, mechanism -> attempt(mechanism::awaitHealed));
+            Runnable verify = () -> leftoverChecks.forEach(mechanism -> attempt(mechanism::awaitHealed));
+            List<String> repaired =
+                    leftovers.stream().filter(found -> !ordered.contains(found)).toList();
+            if (repaired.isEmpty()) {
+                verify.run();
+            } else {
+                Help.give(cluster.timeline(), RESTORE + ": " + String.join(", ", repaired), verify);
+            }
+            if (!repairs) {
+                List<String> halted = cluster.readiness().halted();
+                Help.leaveOut(cluster.timeline(), RESTORE + (halted.isEmpty() ? "" : ": " + String.join(", ", halted)));
+            }
             if (!failures.isEmpty()) {
                 throw new FaultException("Not everything could be healed: " + String.join("; ", failures));
             }
@@ -465,6 +494,9 @@ public class Chaos {
             // Machines first: services cannot be repaired while their machine is off.
             List<Machine> off = cluster.machinesOff();
             Parallel.map(off, machine -> attempt(() -> start(machine, known)));
+            if (startsAll) {
+                ordered.addAll(leftovers);
+            }
             List<Injection> healed = Collections.synchronizedList(new ArrayList<>());
             new Injections(known.stream().map(Chaos.this::injection).toList()).forEach(injection -> {
                 if (attempt(injection.mechanism::heal)) {
@@ -475,6 +507,9 @@ public class Chaos {
                     healed.add(injection);
                 }
             });
+            if (!repairs) {
+                return healed;
+            }
             List<Machine> on = new ArrayList<>(cluster.machines());
             on.removeAll(off);
             Parallel.map(on, machine -> attempt(() -> repairServices(machine)));
@@ -492,9 +527,13 @@ public class Chaos {
         /** Starts a machine that is off, with all its services. */
         private void start(Machine machine, List<ActiveFault> known) {
             MachineFault off = new MachineFault(machine.node().name());
+            boolean isFault = known.stream().anyMatch(fault -> fault.fault().equals(off));
+            if (!isFault && !repairs && !startsAll) {
+                return;
+            }
             Mechanism mechanism = off.mechanism(Chaos.this);
             mechanism.heal();
-            if (known.stream().noneMatch(fault -> fault.fault().equals(off))) {
+            if (!isFault) {
                 leftovers.add(off.node() + " was off");
                 leftoverChecks.add(mechanism);
             }

@@ -94,12 +94,14 @@ record AgentRestart(Cluster cluster, NodeSpec node, Agent agent, Duration limit)
             BooleanSupplier isHopeless,
             Supplier<String> advice) {
         long start = cluster.timeline().nanos();
-        new Procedure(cluster).lastProblem(patience, problem, isHopeless).ifPresent(last -> {
-            throw new NotReadyException(
-                    cluster.name(),
-                    Duration.ofSeconds(cluster.timeline().since(start).toSeconds()),
-                    List.of(node.name() + ": " + last + ". " + advice.get()));
-        });
+        new Procedure(cluster)
+                .lastProblem(patience, () -> problem.get().map(found -> node.name() + ": " + found), isHopeless)
+                .ifPresent(last -> {
+                    throw new NotReadyException(
+                            cluster.name(),
+                            Duration.ofSeconds(cluster.timeline().since(start).toSeconds()),
+                            List.of(last + ". " + advice.get()));
+                });
     }
 
     private Optional<String> agentProblem(long applied, boolean catchesUp) {

@@ -8,6 +8,7 @@ import io.nonet.client.consul.ConsulClient;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Timeline;
+import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
@@ -462,6 +463,15 @@ public final class Cluster implements AutoCloseable {
     /** Checks whether the cluster is ready, or waits for it. */
     public Readiness readiness() {
         return new Readiness(this);
+    }
+
+    /**
+     * Leaves the cluster to itself, as {@code --no-repair} does: healing, waits and operations no longer make agents join, restart
+     * them, make clients eligible, restore tokens, or start what no recorded fault has stopped. The run has a warning for each thing that is left
+     * out. It holds until the end of the test; if a class's set-up calls it, in all tests of that class.
+     */
+    public void disableRepair() {
+        Help.disable(timeline);
     }
 
     public Timeline timeline() {

@@ -276,14 +276,19 @@ public final class NodeChanges {
                                     .collect(Collectors.joining(" ")) + " -mindepth 1 ! -path " + ClientDisk.FOLDER
                             + " -delete");
         }
-        nodes.forEach(node -> new Departure(cluster, node).forget(true));
+        procedure.help(
+                "make the servers forget the old ids of " + names(nodes),
+                () -> nodes.forEach(node -> new Departure(cluster, node).forget(true)));
         Parallel.forEach(machines, machine -> agentsOf(machine.node())
                 .forEach(agent -> machine.services().start(Service.of(agent))));
         for (AgentSystem system : emptied) {
             procedure.await(system.agent().title() + " has a leader", () -> system.selfDeclaredLeader()
                     .isPresent());
-            if (cluster.topology().acl()) {
-                procedure.retry("create the ACL tokens of " + system.agent().title(), system::restoreTokens);
+            if (cluster.topology().acl() && system.agent() == Agent.CONSUL) {
+                procedure.retryAsHelp("create the ACL tokens of Consul", system::restoreTokens);
+            } else if (cluster.topology().acl()) {
+                // No agent uses it, and without it nobody could look at the cluster.
+                procedure.retry("create the operator's token in Nomad", system::restoreTokens);
             }
             // They would take up to a minute to notice that the servers do not know them.
             system.agents().stream()
@@ -358,7 +363,7 @@ public final class NodeChanges {
                 .collect(Collectors.joining(" "));
         for (NodeSpec client : cluster.topology().nomadClients()) {
             if (!client.is(Role.NOMAD_SERVER) && cluster.nomadSystem().answers(client)) {
-                cluster.shell(client).asCommand("nomad node config -update-servers " + servers, () -> {
+                procedure.help("run nomad node config -update-servers " + servers + " on " + client.name(), () -> {
                     try {
                         cluster.nomad(client).agent().setServers(List.of(servers.split(" ", -1)));
                     } catch (ClientException e) {

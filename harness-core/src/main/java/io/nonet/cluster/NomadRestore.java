@@ -167,7 +167,7 @@ final class NomadRestore {
             purgeOtherClients(client);
             removeOtherServices(client);
             // A client never starts an allocation again that has run and ended, although the snapshot calls it running.
-            procedure.retry("replace the allocations that have ended since the snapshot", () -> running(client)
+            procedure.retryAsHelp("replace the allocations that have ended since the snapshot", () -> running(client)
                     .forEach((id, node) -> {
                         if (!running.contains(id) && nodeIds.contains(node)) {
                             client.allocations().stop(id);

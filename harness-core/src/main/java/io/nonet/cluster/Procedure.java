@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation.Step;
+import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,16 @@ record Procedure(Cluster cluster) {
         });
     }
 
+    /** A step that is {@link Help}, and so may be left out. */
+    void help(String what, Runnable help) {
+        Help.give(cluster.timeline(), what, help);
+    }
+
+    /** {@link #retry} for calls that are {@link Help}. */
+    void retryAsHelp(String what, Runnable calls) {
+        help(what, () -> repeat(what, calls));
+    }
+
     void warn(String text) {
         cluster.timeline().record(Step.warning(text));
     }
@@ -52,12 +64,14 @@ record Procedure(Cluster cluster) {
 
     /** Repeats calls until the agents accept them. */
     void retry(String description, Runnable calls) {
-        step(
-                description,
-                () -> require("it is possible to " + description, () -> {
-                    calls.run();
-                    return true;
-                }));
+        step(description, () -> repeat(description, calls));
+    }
+
+    private void repeat(String description, Runnable calls) {
+        require("it is possible to " + description, () -> {
+            calls.run();
+            return true;
+        });
     }
 
     /**
@@ -87,26 +101,29 @@ record Procedure(Cluster cluster) {
      */
     void require(String what, BooleanSupplier holds) {
         Supplier<Optional<String>> problem =
-                () -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so");
-        if (look(problem).isEmpty()) {
+                () -> look(() -> holds.getAsBoolean() ? Optional.empty() : Optional.of("it is not so"))
+                        .map(found -> "expected that " + what + ": " + found);
+        if (problem.get().isEmpty()) {
             return;
         }
         Duration limit = cluster.readiness()
                 .withSlack(cluster.machines().get(0).hostSpeed().stretch(LIMIT));
         lastProblem(limit, problem, () -> false).ifPresent(last -> {
-            throw new NotReadyException(cluster.name(), limit, List.of("expected that " + what + ": " + last));
+            throw new NotReadyException(cluster.name(), limit, List.of(last));
         });
     }
 
     /** Waits until there is no problem. Returns the last one at the limit, or once it is hopeless. A call that fails is a problem, too. */
     Optional<String> lastProblem(Duration limit, Supplier<Optional<String>> problem, BooleanSupplier isHopeless) {
         AtomicReference<Optional<String>> last = new AtomicReference<>(Optional.of("the first look did not end"));
+        WaitNotice notice = new WaitNotice(cluster.timeline(), limit);
         try {
             Waiting.await("cluster " + cluster.name()).atMost(limit).until(() -> {
                 Optional<String> now = look(problem);
                 // The limit interrupts a look that is under way, which then says nothing about the cluster.
                 if (!Thread.currentThread().isInterrupted()) {
                     last.set(now);
+                    now.ifPresent(found -> notice.update(() -> found));
                 }
                 return now.isEmpty() || isHopeless.getAsBoolean();
             });
@@ -159,7 +176,7 @@ record Procedure(Cluster cluster) {
                 system.timers().election().plusSeconds(2),
                 () -> leader.updateAndGet(any -> system.selfDeclaredLeader()).isPresent()
                         ? Optional.empty()
-                        : Optional.of("no leader"),
+                        : Optional.of(system.agent().title() + " has no leader"),
                 () -> false);
         return requireNonNull(leader.get());
     }

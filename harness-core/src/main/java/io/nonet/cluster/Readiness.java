@@ -9,6 +9,7 @@ import io.nonet.cluster.internal.AgentTimers;
 import io.nonet.cluster.internal.Waiting;
 import io.nonet.observe.Observation;
 import io.nonet.observe.internal.Help;
+import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
@@ -51,9 +54,6 @@ public final class Readiness {
 
     /** The shortest time between two records in the run file of what a wait is for. */
     private static final Duration RECORD_INTERVAL = Duration.ofSeconds(1);
-
-    /** A server that was down gets its vote back after 10 s, so a wait of this length is worth a word. */
-    private static final Duration LONG_WAIT = Duration.ofSeconds(15);
 
     /** About the processor's time for one, which is more than a call to a nearby agent takes. */
     private static final Duration TLS_HANDSHAKE = Duration.ofMillis(20);
@@ -168,6 +168,7 @@ public final class Readiness {
     /**
      * The same, but the cluster is left to itself for half of the limit. Nonet helps sooner only where waiting is known to be of no use:
      * gossip keeps showing a member as leaving, or {@code drain_on_shutdown} has left a client ineligible. It warns when it helps.
+     * After {@link Cluster#disableRepair} it never helps, and gives up early on what is {@link #halted} or ineligible.
      *
      * @param limit at least two minutes, since gossip calls a lost member only every 30 s
      * @return how long the cluster took by itself; empty if it was helped
@@ -182,11 +183,34 @@ public final class Readiness {
 
     private void recover(Duration limit, Duration patience) {
         RecoveryHelp help = new RecoveryHelp(cluster, patience);
-        awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, help));
+        long start = cluster.timeline().nanos();
+        List<String> hopeless = new ArrayList<>();
+        awaitWithSlack(limit, every(JOIN_WAIT, Duration.ZERO, () -> {
+            help.run();
+            List<String> now = Help.isDisabled(cluster.timeline()) ? needingRepair() : List.of();
+            // Twice in a row, since another process may be in the middle of a restart.
+            if (!now.isEmpty() && now.equals(hopeless)) {
+                throw new NotReadyException(cluster.name(), cluster.timeline().since(start), now);
+            }
+            hopeless.clear();
+            hopeless.addAll(now);
+        }));
         if (hasWarned.get()) {
             // The wait has passed over a problem, which may be such a client.
             help.endShutdownDrains();
         }
+    }
+
+    /** The problems that no wait ends. */
+    private List<String> needingRepair() {
+        return lastProblems.stream().allMatch(NomadControl::isOfDrain) ? lastProblems : halted();
+    }
+
+    /** The machines and services that stay off, down or frozen until somebody starts them, such as {@code consul-0/consul is down}. */
+    public List<String> halted() {
+        return Parallel.map(cluster.machines(), machine -> Silence.halted(cluster, machine)).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** A time limit that suits the default cluster, plus as much as this cluster's slower timers may take. It asks all agents. */
@@ -198,9 +222,14 @@ public final class Readiness {
 
     /** The timers are read only at the limit: most waits end before, and at their start the agents may be down. */
     private void awaitWithSlack(Duration limit, Runnable help) {
+        long start = System.nanoTime();
         try {
             await(limit, stages, help);
         } catch (NotReadyException e) {
+            if (System.nanoTime() - start < limit.toNanos()) {
+                // It was hopeless.
+                throw e;
+            }
             Duration longer = withSlack(limit);
             if (longer.minus(limit).toSeconds() == 0) {
                 throw e;
@@ -245,9 +274,7 @@ public final class Readiness {
     private void await(Duration spent, Duration limit, List<List<Condition>> wanted, Runnable help) {
         Map<Condition, List<String>> failing = new LinkedHashMap<>();
 
-        Runnable signOfLife = every(LONG_WAIT, LONG_WAIT, () -> cluster.timeline()
-                .record(new Observation.LogLine(
-                        "nonet", "wait", "the cluster has " + limit.toSeconds() + " s in all to get ready")));
+        WaitNotice notice = new WaitNotice(cluster.timeline(), limit.minus(spent));
         try {
             Waiting.await("cluster " + cluster.name() + " is ready")
                     .atMost(limit.minus(spent))
@@ -259,7 +286,7 @@ public final class Readiness {
                         lastProblems = messages(failing);
                         recordWait();
                         if (!failing.isEmpty()) {
-                            signOfLife.run();
+                            notice.update(this::awaited);
                             help.run();
                         }
                         return failing.isEmpty();
@@ -313,7 +340,7 @@ public final class Readiness {
     }
 
     private static List<String> messages(Map<Condition, List<String>> failing) {
-        return failing.values().stream().flatMap(List::stream).toList();
+        return failing.values().stream().flatMap(List::stream).distinct().toList();
     }
 
     /** Records the problems in the run file when they have changed, at most once a second. */
@@ -324,9 +351,18 @@ public final class Readiness {
                 && now - recordedAt > RECORD_INTERVAL.toNanos()) {
             recordedProblems = lastProblems;
             recordedAt = now;
-            // Advice for a problem that lasts belongs in the failure at the end of the wait.
-            lastProblems.forEach(problem -> log(problem.replaceFirst("\\. If this lasts, .*", "")));
+            lastProblems.forEach(problem -> log(withoutAdvice(problem)));
         }
+    }
+
+    private String awaited() {
+        int others = lastProblems.size() - 1;
+        return withoutAdvice(lastProblems.get(0)) + (others > 0 ? "; and " + others + " more" : "");
+    }
+
+    /** Advice for a problem that lasts belongs in the failure at the end of the wait. */
+    private static String withoutAdvice(String problem) {
+        return problem.replaceFirst("\\. If this lasts, .*", "");
     }
 
     private void log(String message) {
@@ -370,18 +406,30 @@ public final class Readiness {
         return names.isEmpty() ? "" : prefix + String.join(", ", names);
     }
 
-    /** The agents that do not see exactly the cluster's own members alive, each with what it sees; empty if all see all. */
+    /** The agents that do not see exactly the cluster's own members alive, in one problem for all that see the same. */
     static List<String> gossipProblems(AgentSystem system) {
         List<NodeSpec> nodes = system.gossiping();
         Set<String> expected = names(nodes);
+        Map<Set<String>, List<String>> byView = new LinkedHashMap<>();
+        Parallel.byItem(nodes, node -> Gossip.alive(system.members(node)))
+                .forEach((node, alive) ->
+                        byView.computeIfAbsent(alive, view -> new ArrayList<>()).add(node.name()));
+        byView.remove(expected);
         List<String> problems = new ArrayList<>();
-        Parallel.byItem(nodes, node -> Gossip.alive(system.members(node))).forEach((node, alive) -> {
-            if (!alive.equals(expected)) {
-                problems.add(node.name() + " sees " + alive.size() + " of " + expected.size() + " "
-                        + system.agent().title() + " members alive: " + alive);
-            }
-        });
+        byView.forEach((alive, agents) -> problems.add(system.agent().title() + "'s gossip, as seen by "
+                + (agents.size() == nodes.size() ? "all agents" : String.join(", ", agents)) + ": "
+                + Stream.concat(
+                                lacking(expected, alive, "not alive: "),
+                                lacking(alive, expected, "alive, but no node of this cluster: "))
+                        .collect(Collectors.joining("; "))));
         return problems;
+    }
+
+    /** The names that the others lack, after a prefix; nothing if they have all. */
+    private static Stream<String> lacking(Set<String> names, Set<String> others, String prefix) {
+        List<String> lacking =
+                names.stream().filter(name -> !others.contains(name)).toList();
+        return lacking.isEmpty() ? Stream.empty() : Stream.of(prefix + String.join(", ", lacking));
     }
 
     static Set<String> names(List<NodeSpec> nodes) {

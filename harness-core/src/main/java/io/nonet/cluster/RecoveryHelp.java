@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nonet.client.ClientException;
 import io.nonet.observe.internal.Help;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Nonet's {@link Help} during one wait for a ready cluster. Run it every few seconds. Not thread-safe. */
 final class RecoveryHelp implements Runnable {
@@ -16,6 +18,7 @@ final class RecoveryHelp implements Runnable {
     private final Cluster cluster;
     private final Duration patience;
     private final long start;
+    private final Set<String> ineligible = new HashSet<>();
     private long lastHopeful;
     private boolean joins;
 
@@ -62,7 +65,7 @@ final class RecoveryHelp implements Runnable {
             return false;
         }
         new Procedure(cluster)
-                .warn("%s did not heal by itself within %d s: %s. Nonet makes the agents join again."
+                .warn("%s did not heal by itself within %d s: %s."
                         .formatted(
                                 gossip.system().agent().title(),
                                 waited.toSeconds(),
@@ -82,9 +85,9 @@ final class RecoveryHelp implements Runnable {
             for (JsonNode client : drained) {
                 String name = client.path("Name").asText();
                 if (nomad.agents().stream().anyMatch(node -> node.name().equals(name) && nomad.answers(node))) {
-                    new Procedure(cluster)
-                            .warn(name
-                                    + " stays ineligible after its drain_on_shutdown. Nonet makes it eligible again.");
+                    if (ineligible.add(name)) {
+                        new Procedure(cluster).warn(name + " stays ineligible after its drain_on_shutdown.");
+                    }
                     Help.give(cluster.timeline(), "make " + name + " eligible again", () -> cluster.nomad()
                             .nodes()
                             .setEligible(client.path("ID").asText(), true));

@@ -2,6 +2,8 @@ package io.nonet.cluster;
 
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The known reasons why a service does not answer, with which {@link io.nonet.cluster.internal.Patience} does not wait for it. */
 final class Silence {
@@ -20,18 +22,38 @@ final class Silence {
     static boolean isExplained(Cluster cluster, String caller, NodeSpec node, Service service) {
         return cluster.directory().readFaults().stream().anyMatch(fault -> fault.silences(caller, node, service))
                 || cluster.findMachine(node)
-                        .map(machine -> !machine.isUp() || isHalted(machine, service))
+                        .map(machine -> !machine.isUp() || isHalted(status(machine, service)))
                         .orElse(true);
     }
 
+    /** See {@link Readiness#halted}. */
+    static List<String> halted(Cluster cluster, Machine machine) {
+        String node = machine.node().name();
+        if (!machine.isUp()) {
+            return machine.silence().isPresent() ? List.of() : List.of(node + " is off");
+        }
+        List<String> halted = new ArrayList<>();
+        for (Service service : Service.of(cluster.topology(), machine.node())) {
+            String status = status(machine, service);
+            if (isHalted(status) && !status.contains("want up")) {
+                halted.add(node + "/" + service.label() + (status.startsWith("down:") ? " is down" : " is frozen"));
+            }
+        }
+        return halted;
+    }
+
     /** By the supervisor's word, and not by the state of the process: an agent that is only starved is stopped most of the time. */
-    private static boolean isHalted(Machine machine, Service service) {
+    private static boolean isHalted(String status) {
+        return status.startsWith("down:") || status.contains(", paused");
+    }
+
+    /** Empty if the machine does not answer. */
+    private static String status(Machine machine, Service service) {
         try {
             // The status of the service's logger follows the semicolon.
-            String status = machine.services().status(service).replaceFirst(";.*", "");
-            return status.startsWith("down:") || status.contains(", paused");
+            return machine.services().status(service).replaceFirst(";.*", "");
         } catch (MachineException e) {
-            return false;
+            return "";
         }
     }
 }

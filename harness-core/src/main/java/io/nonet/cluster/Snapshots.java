@@ -257,7 +257,7 @@ public final class Snapshots {
     private void followInConsul() {
         AgentSystem consul = cluster.consulSystem();
         if (cluster.topology().acl()) {
-            procedure.retry("create Nonet's tokens in Consul again", () -> {
+            procedure.retryAsHelp("create Nonet's tokens in Consul again", () -> {
                 new ConsulControl(cluster).createUnknownTokens();
                 consul.restoreTokens();
             });

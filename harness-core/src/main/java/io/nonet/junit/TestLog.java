@@ -47,7 +47,7 @@ final class TestLog implements ObservationListener {
         } else if (observation instanceof LogLine line
                 && line.node().equals("nonet")
                 && !line.service().equals("readiness")) {
-            say(seen, "still waiting: " + line.text());
+            say(seen, "waiting: " + line.text());
         }
     }
 

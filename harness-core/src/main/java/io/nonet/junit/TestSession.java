@@ -3,6 +3,7 @@ package io.nonet.junit;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.observe.Observation.Placed;
+import io.nonet.observe.internal.Help;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -64,6 +65,9 @@ final class TestSession implements AutoCloseable {
             turns.release();
         });
         new ClusterReset(cluster).recover();
+        if (Help.isDisabled(run.timeline())) {
+            cluster.disableRepair();
+        }
     }
 
     @Override

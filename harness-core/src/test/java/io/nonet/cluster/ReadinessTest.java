@@ -157,7 +157,7 @@ class ReadinessTest {
         seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
 
         assertThat(Readiness.gossipProblems(system))
-                .containsExactly("consul-0 sees 1 of 3 Consul members alive: [consul-0]");
+                .containsExactly("Consul's gossip, as seen by consul-0: not alive: consul-1, consul-2");
         assertThat(Gossip.of(system).rejoin()).contains("consul-0");
         assertThat(joined).contains("consul-0>consul-1", "consul-0>consul-2");
     }

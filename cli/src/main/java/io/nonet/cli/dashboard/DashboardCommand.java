@@ -1,16 +1,17 @@
 package io.nonet.cli.dashboard;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
-import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.dashboard.DashboardPoller.DashboardState;
 import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.NoRepair;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.reports.html.Page;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -31,12 +32,15 @@ public final class DashboardCommand extends ClusterCommand {
     @Option(names = "--open", description = "Open the page in a browser.")
     private boolean open;
 
+    @Mixin
+    private NoRepair noRepair = new NoRepair();
+
     @Override
     public Integer call() {
         if (port < 0 || port > LARGEST_PORT) {
             throw wrong("--port: expected 0 to " + LARGEST_PORT + ", found " + port);
         }
-        show(context, name(), port, open, terminal::print);
+        show(FaultyCluster.find(context, name(), noRepair), port, open, terminal::print);
         return ExitCode.OK;
     }
 
@@ -45,11 +49,11 @@ public final class DashboardCommand extends ClusterCommand {
      *
      * @param port the port to listen on; 0 for any free port
      * @param printAddress prints the dashboard's address
-     * @throws io.nonet.cluster.EnvironmentUnusableException if there is no such cluster, or the port is taken
+     * @throws io.nonet.cluster.EnvironmentUnusableException if the port is taken
      */
-    public static void show(CliContext context, String name, int port, boolean open, Consumer<String> printAddress) {
-        Terminal terminal = context.terminal();
-        FaultyCluster faulty = FaultyCluster.find(context, name);
+    public static void show(FaultyCluster faulty, int port, boolean open, Consumer<String> printAddress) {
+        Terminal terminal = faulty.context().terminal();
+        String name = faulty.cluster().name();
         DashboardState state = new DashboardState();
         try (DashboardCluster cluster = new DashboardCluster(faulty);
                 DashboardServer server = new DashboardServer(port, Page.ofCluster(name), state, cluster::submit);

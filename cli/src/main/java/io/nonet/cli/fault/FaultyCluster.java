@@ -17,6 +17,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Readiness;
+import io.nonet.observe.internal.Help;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.Agent;
@@ -32,7 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A running cluster and its faults. Injects and heals faults for commands, and prints what happens. */
@@ -58,9 +61,12 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
                         + " heal.")
         private @Nullable Duration time;
 
+        @Mixin
+        private NoRepair noRepair = new NoRepair();
+
         @Override
         public Integer call() {
-            FaultyCluster cluster = find(context, name());
+            FaultyCluster cluster = find(context, name(), noRepair);
             cluster.inject(faults(cluster), time);
             return ExitCode.OK;
         }
@@ -78,6 +84,13 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         Cluster cluster = context.attach(name);
         cluster.timeline().addListener(new StepPrinter(context.terminal()::say, false));
         return new FaultyCluster(context, cluster, Chaos.on(cluster));
+    }
+
+    /** The same for a command that may help the cluster. */
+    public static FaultyCluster find(CliContext context, String name, NoRepair noRepair) {
+        FaultyCluster faulty = find(context, name);
+        noRepair.applyTo(faulty.cluster);
+        return faulty;
     }
 
     /**
@@ -296,9 +309,9 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     }
 
     /** Heals all faults, and repairs everything else that does not work. */
-    public void healAll() {
+    void healAll(Function<Chaos, Healed> healing) {
         Map<String, URI> addresses = addresses();
-        Healed healed = chaos.healAll();
+        Healed healed = healing.apply(chaos);
         print("healed: " + HumanText.count(healed.faults(), "fault"));
         healed.leftovers().forEach(found -> print("also restored: " + found));
         sayRestarted(addresses);
@@ -308,10 +321,13 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     private void restoreTokens() {
         try {
             if (cluster.topology().acl() && cluster.topology().hasConsul()) {
-                cluster.consulSystem().restoreTokens();
+                Help.give(
+                        cluster.timeline(),
+                        "give Consul's agents their tokens again",
+                        cluster.consulSystem()::restoreTokens);
             }
             if (cluster.topology().vault()) {
-                cluster.vault().admitNomad();
+                Help.give(cluster.timeline(), "give Nomad its access to Vault again", cluster.vault()::admitNomad);
             }
         } catch (ClientException e) {
             say("Cannot check yet whether the agents' tokens exist: " + e.getMessage());

@@ -1,10 +1,12 @@
 package io.nonet.cli.fault;
 
+import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,6 +32,9 @@ public final class HealCommand extends ClusterCommand {
                             + " Rejoins agents that do not find each other by themselves. Does not wait while other faults are active.")
     private boolean wait;
 
+    @Mixin
+    private NoRepair noRepair = new NoRepair();
+
     private final Healer.Commands commands;
 
     public HealCommand(Healer.Commands commands) {
@@ -40,9 +45,9 @@ public final class HealCommand extends ClusterCommand {
     public Integer call() {
         Optional<FaultyCluster> healed;
         if (id == null) {
-            healed = new Healer(context, name(), commands).run();
+            healed = new Healer(context, name(), commands, noRepair, Chaos::healAll).run();
         } else {
-            FaultyCluster faulty = FaultyCluster.find(context, name());
+            FaultyCluster faulty = FaultyCluster.find(context, name(), noRepair);
             faulty.heal(id);
             healed = Optional.of(faulty);
         }

@@ -94,9 +94,12 @@ public final class ServiceCommands {
         @Mixin
         private Force force = new Force();
 
+        @Mixin
+        private NoRepair noRepair = new NoRepair();
+
         @Override
         public Integer call() {
-            FaultyCluster cluster = FaultyCluster.find(context, name());
+            FaultyCluster cluster = FaultyCluster.find(context, name(), noRepair);
             Topology topology = cluster.cluster().topology();
             List<NodeSpec> targets = cluster.nodes(node);
             targets.forEach(

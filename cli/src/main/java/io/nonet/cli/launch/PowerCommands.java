@@ -1,10 +1,12 @@
 package io.nonet.cli.launch;
 
+import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.Healer;
+import io.nonet.cli.fault.NoRepair;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.Lease;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code nonet stop} and {@code nonet start}. */
 public final class PowerCommands {
@@ -67,12 +70,15 @@ public final class PowerCommands {
             header = "Start a stopped cluster, with its data.",
             description = {
                 "Starts a cluster again after nonet stop, or after this computer was off or asleep: starts"
-                        + " its machines, heals all faults, and waits until it is ready, for up to 3 minutes.",
+                        + " its machines, heals all faults, and waits until it is ready, for up to 3 minutes, or longer with slower timers.",
                 "Expired certificates are renewed for three days. The ports of the cluster on this computer"
                         + " change, so run nonet env again in shells that use it."
             },
             footer = {"  ./nonet start", "  ./nonet start --name other"})
     public static final class Start extends ClusterCommand {
+        @Mixin
+        private NoRepair noRepair = new NoRepair();
+
         private final Healer.Commands commands;
 
         public Start(Healer.Commands commands) {
@@ -91,7 +97,9 @@ public final class PowerCommands {
                 terminal.say("nonet: the certificates " + HumanText.expiry(expired.get(), now) + "; renewing them");
                 launcher.renew(found);
             }
-            new Healer(context, name, commands).run().ifPresent(FaultyCluster::awaitReady);
+            new Healer(context, name, commands, noRepair, Chaos::startAndHealAll)
+                    .run()
+                    .ifPresent(FaultyCluster::awaitReady);
             ClusterStatus status = ClusterStatus.of(context, name);
             UpCommand.statusAndNextSteps(status, now, context.isOnDigitalOcean(name))
                     .forEach(terminal::print);

@@ -6,6 +6,7 @@ import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.Force;
+import io.nonet.cli.fault.NoRepair;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.Capability;
 import io.nonet.cluster.Cluster;
@@ -74,10 +75,13 @@ public final class UpgradeCommand extends ClusterCommand {
     @Mixin
     private Force force = new Force();
 
+    @Mixin
+    private NoRepair noRepair = new NoRepair();
+
     @Override
     public Integer call() {
         Map<Agent, String> versions = versions();
-        Cluster cluster = context.attach(name());
+        Cluster cluster = FaultyCluster.find(context, name(), noRepair).cluster();
         cluster.place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
         Topology after = upgraded(before, chosenNodes(before), versions);

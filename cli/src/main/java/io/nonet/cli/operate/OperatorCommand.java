@@ -4,6 +4,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.NoRepair;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NotReadyException;
 import io.nonet.cluster.SoleUse;
@@ -15,15 +16,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 
 /** A command that changes a running cluster. It prints each step, and has the cluster to itself meanwhile. */
 abstract class OperatorCommand extends ClusterCommand {
+    @Mixin
+    private NoRepair noRepair = new NoRepair();
+
     private int exitCode = ExitCode.OK;
 
     @Override
     public final Integer call() {
         checkArguments();
-        Cluster cluster = context.openUnexpired(name());
+        Cluster cluster = noRepair.applyTo(context.openUnexpired(name()));
         cluster.timeline().addListener(new StepPrinter(terminal::say, true));
         SoleUse use = SoleUse.begin(cluster.directory());
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {

@@ -176,6 +176,6 @@ public final class RunProgress implements ObservationListener {
         if (observation instanceof RunFinished finished && finished.verdict() != Verdict.PASSED) {
             return Optional.of(finished.verdict() + ": " + finished.reason());
         }
-        return StepPrinter.signOfLife(observation).map("still waiting: "::concat);
+        return StepPrinter.signOfLife(observation).map("waiting: "::concat);
     }
 }

@@ -12,6 +12,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultyCluster;
+import io.nonet.cli.fault.NoRepair;
 import io.nonet.cli.launch.Launch;
 import io.nonet.cli.launch.TopologyOptions;
 import io.nonet.cluster.Cluster;
@@ -25,6 +26,7 @@ import io.nonet.observe.FileErrors;
 import io.nonet.observe.Verdict;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
+import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.Release;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
@@ -134,6 +136,9 @@ public final class TortureCommand extends ClusterCommand {
 
     @Mixin
     private final TopologyOptions options = new TopologyOptions();
+
+    @Mixin
+    private NoRepair noRepair = new NoRepair();
 
     @Override
     public Integer call() {
@@ -283,7 +288,8 @@ public final class TortureCommand extends ClusterCommand {
                     context.clock());
             try {
                 record.folder().attach("schedule.json", ScheduleFile.text(schedule));
-                return run(record, context.attach(name, record.timeline()), schedule);
+                record.timeline().addListener(new StepPrinter(terminal::say, false));
+                return run(record, noRepair.applyTo(context.attach(name, record.timeline())), schedule);
             } catch (RuntimeException e) {
                 record.finish(Verdict.FAILED, String.valueOf(e.getMessage()));
                 throw e;
@@ -325,6 +331,9 @@ public final class TortureCommand extends ClusterCommand {
             words.addAll(List.of("--workload", workload.word()));
         }
         words.addAll(schedule);
+        if (noRepair.isGiven()) {
+            words.add(NoRepair.OPTION);
+        }
         if (options.choice().areGiven()) {
             words.addAll(options.choice().words(cluster.topology()));
         } else if (!nameOption(cluster.name()).isEmpty()) {

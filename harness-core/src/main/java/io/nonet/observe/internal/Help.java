@@ -2,7 +2,12 @@ package io.nonet.observe.internal;
 
 import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What Nonet does for a cluster that would do it late by itself, or never, such as a join after a partition. Nobody does that in
@@ -12,7 +17,31 @@ public final class Help {
     /** The id of all such steps in a run file. */
     public static final String STEP_ID = "nonet-help";
 
+    /** The id of the warnings that name help that was left out. */
+    public static final String LEFT_OUT_ID = "nonet-help-left-out";
+
+    /** The runs that get no help, each with what was left out so far. */
+    private static final Map<Timeline, Set<String>> DISABLED = Collections.synchronizedMap(new WeakHashMap<>());
+
     private Help() {}
+
+    /** Leaves out all help for the rest of a run. */
+    public static void disable(Timeline timeline) {
+        DISABLED.putIfAbsent(timeline, ConcurrentHashMap.newKeySet());
+    }
+
+    public static boolean isDisabled(Timeline timeline) {
+        return DISABLED.containsKey(timeline);
+    }
+
+    /** In a run that gets no help, records that this is left out, unless the run says so already. */
+    public static void leaveOut(Timeline timeline, String what) {
+        Set<String> leftOut = DISABLED.get(timeline);
+        if (leftOut != null && leftOut.add(what)) {
+            timeline.record(Step.warning("Repair is off, so Nonet does not " + what + ".")
+                    .withId(LEFT_OUT_ID));
+        }
+    }
 
     /** Whether Nonet has helped since this moment of the timeline. A figure about that time is not the cluster's own. */
     public static boolean wasGivenSince(Timeline timeline, long nanos) {
@@ -21,11 +50,15 @@ public final class Help {
     }
 
     /**
-     * Helps, as a step of the run.
+     * Helps, as a step of the run; or {@linkplain #leaveOut leaves it out}.
      *
      * @param what such as {@code make consul-0 join Consul again}
      */
     public static void give(Timeline timeline, String what, Runnable help) {
+        if (isDisabled(timeline)) {
+            leaveOut(timeline, what);
+            return;
+        }
         timeline.run(
                 Step.started("help by Nonet: " + what).withId(STEP_ID),
                 () -> {

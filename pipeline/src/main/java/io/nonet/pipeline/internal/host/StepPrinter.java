@@ -6,12 +6,12 @@ import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Observation.StepStage;
 import io.nonet.observe.ObservationListener;
 import io.nonet.observe.TimedObservation;
+import io.nonet.observe.internal.Help;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Prints the warnings of a timeline, and a sign of life in long waits. What a wait passes through is only in the run file, since it ends by
- * itself; if it does not, the error names it.
+ * Prints the warnings of a timeline, Nonet's help, and what a long wait is for.
  *
  * @param withSteps whether it also prints each step that begins
  */
@@ -19,9 +19,13 @@ public record StepPrinter(Consumer<String> say, boolean withSteps) implements Ob
     @Override
     public void seen(TimedObservation<?> seen) {
         Observation observation = seen.observation();
-        signOfLife(observation).ifPresent(words -> say.accept("  still waiting: " + words));
+        signOfLife(observation).ifPresent(words -> say.accept("  waiting: " + words));
         if (observation instanceof Step step && step.isWarning()) {
             say.accept("nonet: warning: " + step.description());
+        } else if (observation instanceof Step step
+                && step.stage() == StepStage.STARTED
+                && step.id().equals(Optional.of(Help.STEP_ID))) {
+            say.accept("nonet: " + step.description() + " (--no-repair leaves this out)");
         } else if (withSteps && observation instanceof Step step && step.stage() == StepStage.STARTED) {
             say.accept("nonet: " + step.description());
         }
