@@ -3,6 +3,7 @@ package io.nonet.cli;
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.NodeWords;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,6 +25,19 @@ import picocli.CommandLine.Parameters;
 final class CompletionCommand extends CliCommand {
     private static final String SEEN = "__fish_seen_subcommand_from ";
 
+    /** Bash ends a word at a colon, so the generated function does not see {@code leader:consul} as one. */
+    private static final String AFTER_COLON = """
+            function _complete_nonet_nodes() {
+              local pattern='(leader|followers?):([a-z]*)$'
+              if [ -z "${ZSH_VERSION:-}" ] && [[ ${COMP_LINE:0:$COMP_POINT} =~ $pattern ]]; then
+                COMPREPLY=($(compgen -W 'consul nomad' -- "${BASH_REMATCH[2]}"))
+              else
+                _complete_nonet "$@"
+              fi
+            }
+            complete -F _complete_nonet_nodes -o default nonet
+            """;
+
     enum Kind {
         BASH,
         ZSH,
@@ -42,7 +56,7 @@ final class CompletionCommand extends CliCommand {
             terminal.printRaw(script.toString());
         } else {
             // The bash script works in zsh, too: there it first loads zsh's emulation of bash completion.
-            terminal.printRaw(AutoComplete.bash("nonet", all));
+            terminal.printRaw(AutoComplete.bash("nonet", all) + AFTER_COLON);
         }
         return ExitCode.OK;
     }
@@ -62,6 +76,10 @@ final class CompletionCommand extends CliCommand {
             String[] header = subcommand.getCommandSpec().usageMessage().header();
             addFish(script, condition, "-a " + name, header);
         });
+        if (command.getCommandSpec().args().stream()
+                .anyMatch(argument -> argument.completionCandidates() instanceof NodeWords.Candidates)) {
+            addFish(script, condition, "-a '" + String.join(" ", new NodeWords.Candidates()) + "'", "Nodes");
+        }
         for (OptionSpec option : command.getCommandSpec().options()) {
             String words = Arrays.stream(option.names())
                     .map(name -> name.startsWith("--") ? "-l " + name.substring(2) : "-s " + name.substring(1))

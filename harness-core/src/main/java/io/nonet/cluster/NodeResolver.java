@@ -49,7 +49,10 @@ final class NodeResolver {
             throw new TopologyException(word, "a node", "none")
                     .saying("cluster " + cluster.name() + " has no " + word + ".");
         }
-        chosen.addAll(meant);
+        new Procedure(cluster)
+                .step("take " + names(meant.stream().map(NamedNode::node).toList()) + " for " + word, () -> {
+                    chosen.addAll(meant);
+                });
     }
 
     private List<NamedNode> meaning(String word) {

@@ -72,8 +72,11 @@ public abstract class CliCommand implements Callable<Integer> {
 
     /** The command line as the user typed it, to repeat this command. */
     protected final String typedCommandLine() {
-        List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
-        return ("./" + spec.root().qualifiedName() + " " + HumanText.commandLine(arguments)).strip();
+        return ("./" + spec.root().qualifiedName() + " " + HumanText.commandLine(typedArguments())).strip();
+    }
+
+    protected final List<String> typedArguments() {
+        return spec.root().commandLine().getParseResult().originalArgs();
     }
 
     protected final void warn(Collection<String> warnings) {

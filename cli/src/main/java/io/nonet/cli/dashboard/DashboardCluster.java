@@ -24,6 +24,7 @@ import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.MachineException;
+import io.nonet.cluster.NamedNode;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -199,7 +200,8 @@ final class DashboardCluster implements AutoCloseable {
      */
     Optional<String> submit(JsonNode request) {
         String action = request.path("action").asText();
-        Supplier<NodeSpec> node = () -> cluster.node(request.path("node").asText());
+        Supplier<NodeSpec> node =
+                () -> cluster.cluster().node(request.path("node").asText());
         String service = request.path("service").asText();
         String id = request.path("id").asText();
         try {
@@ -207,8 +209,8 @@ final class DashboardCluster implements AutoCloseable {
                 case "isolate" ->
                     inject(NetworkFault.drop(Partition.isolate(
                             cluster.cluster().topology(), node.get().name())));
-                case "pause" -> inject(ServiceCommands.pause(node.get(), service));
-                case "kill" -> inject(ServiceCommands.kill(node.get(), service));
+                case "pause" -> inject(ServiceCommands.pause(new NamedNode(node.get()), service));
+                case "kill" -> inject(ServiceCommands.kill(new NamedNode(node.get()), service));
                 case "power-off" -> inject(new MachineFault(node.get().name()));
                 case "cut-service" -> inject(ofCalls(request, new Effect.Drop()));
                 case "slow-service" ->

@@ -5,6 +5,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.chaos.Fault;
 import io.nonet.chaos.Healed;
 import io.nonet.chaos.Injection;
+import io.nonet.chaos.Injections;
 import io.nonet.chaos.MachineFault;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
@@ -23,17 +24,18 @@ import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
-import io.nonet.topology.TopologyException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,9 +49,6 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
     public static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     private static final Duration POLL = Duration.ofMillis(500);
-
-    /** Begins a word that stands for all nodes of one of Nomad's datacenters. */
-    static final String DATACENTER = "datacenter:";
 
     /** A command that injects a fault. */
     abstract static class FaultCommand extends ClusterCommand {
@@ -71,7 +70,7 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             return ExitCode.OK;
         }
 
-        /** The faults that the command line describes; several if it has one for each node of a datacenter. */
+        /** The faults that the command line describes; several if it has one for each of several nodes. */
         abstract List<Fault> faults(FaultyCluster cluster);
     }
 
@@ -112,42 +111,17 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         });
     }
 
-    /**
-     * The node that the user means: a node's name, or {@code leader:consul} or {@code leader:nomad} for the current leader according to
-     * most servers.
-     *
-     * @throws TopologyException if there is no such node; lists the nodes
-     */
-    public NodeSpec node(String word) {
-        return switch (word) {
-            case "leader:consul" -> cluster.consulSystem().majorityLeader();
-            case "leader:nomad" -> cluster.nomadSystem().majorityLeader();
-            default -> cluster.topology().node(word);
-        };
-    }
-
-    /**
-     * The nodes that the user means: one {@link #node}, or all of {@code datacenter:NAME}. Consul's leader counts as a Consul server alone,
-     * so that a fault hits that agent by default even if the node also runs Nomad.
-     */
-    List<NodeSpec> nodes(String word) {
-        if (word.startsWith(DATACENTER)) {
-            return cluster.topology().nodesIn(word.substring(DATACENTER.length()));
+    /** The names of the {@linkplain Cluster#nodes nodes} that a word or a list stands for; among them {@code host} for clients on this computer. */
+    List<String> nodeNames(String list) {
+        List<String> words = new ArrayList<>(List.of(list.split(",", -1)));
+        int host = words.indexOf(Link.HOST);
+        words.removeIf(Link.HOST::equals);
+        List<String> names = new ArrayList<>();
+        cluster.nodes(words.toArray(String[]::new)).forEach(node -> names.add(node.name()));
+        if (host >= 0) {
+            names.add(Math.min(host, names.size()), Link.HOST);
         }
-        NodeSpec node = node(word);
-        return List.of(word.equals("leader:consul") ? new NodeSpec(node.name(), Role.CONSUL_SERVER) : node);
-    }
-
-    /** The names of these {@link #nodes}, or {@code host}. */
-    List<String> nodeNames(String word) {
-        return word.equals(Link.HOST)
-                ? List.of(word)
-                : nodes(word).stream().map(NodeSpec::name).toList();
-    }
-
-    /** The name of the {@linkplain #node node} that the user means, or {@code host} for clients on this computer. */
-    String nodeName(String word) {
-        return word.equals(Link.HOST) ? word : node(word).name();
+        return names;
     }
 
     /**
@@ -161,13 +135,13 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             injectFor(time, faults);
             return;
         }
-        for (Fault fault : faults) {
-            Injection injection = chaos.inject(fault);
-            try {
-                confirm(injection);
-            } finally {
-                say("Heal it: ./nonet heal " + injection.id() + ClusterCommand.nameOption(cluster.name()));
-            }
+        Injections injected = chaos.injectAll(faults);
+        try {
+            confirm(injected);
+        } finally {
+            say("Heal " + (injected.each().size() == 1 ? "it" : "them") + ": ./nonet heal "
+                    + injected.each().stream().map(Injection::id).collect(Collectors.joining(" "))
+                    + ClusterCommand.nameOption(cluster.name()));
         }
     }
 
@@ -179,11 +153,11 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
             Runnable heal = () -> {
                 handler.blockIfEnding();
                 injected.forEach(this::requireStillRunning);
-                injected.forEach(this::heal);
+                heal(injected);
                 sayRestarted(addresses);
             };
             try {
-                faults.forEach(fault -> confirm(injectInStep(fault, injected, handler)));
+                confirm(injectInStep(faults, injected, handler));
                 reportLeaders(leaders, time);
             } catch (RuntimeException | Error e) {
                 try {
@@ -214,51 +188,55 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         }
     }
 
-    /** Injects a fault that ends by itself, such as a restart; proves its effect, and that the target works again. */
-    void injectRestart(Fault fault) {
+    /** Injects faults that end by themselves, such as restarts; proves their effects, and that the targets work again. */
+    void injectRestarts(List<Fault> faults) {
         Map<String, URI> addresses = addresses();
-        String target = String.join(", ", fault.targets());
+        BiConsumer<Injection, String> print =
+                (injection, proof) -> print(String.join(", ", injection.fault().targets()) + ": " + proof);
         List<Injection> injected = new CopyOnWriteArrayList<>();
         try (InterruptHandler handler = healOnInterrupt(injected);
-                Injection injection = injectInStep(fault, injected, handler)) {
-            String proof = injection.awaitEffect();
+                Injections restarts = injectInStep(faults, injected, handler)) {
+            Map<Injection, String> proofs = restarts.awaitEffect();
             handler.blockIfEnding();
-            print(target + ": " + proof);
-            injection.heal();
-            print(target + ": " + injection.awaitHealed());
+            proofs.forEach(print);
+            restarts.heal();
+            restarts.awaitHealed().forEach(print);
             sayRestarted(addresses);
         }
     }
 
-    /** Injects a fault in one step, so that {@link #healOnInterrupt} finds it in {@code injected}. */
-    private Injection injectInStep(Fault fault, List<Injection> injected, InterruptHandler handler) {
+    /** Injects faults in one step, so that {@link #healOnInterrupt} finds them in {@code injected}. */
+    private Injections injectInStep(List<Fault> faults, List<Injection> injected, InterruptHandler handler) {
         return handler.step(() -> {
-            Injection injection = chaos.inject(fault);
-            injected.add(injection);
-            return injection;
+            Injections injections = chaos.injectAll(faults);
+            injected.addAll(injections.each());
+            return injections;
         });
     }
 
-    /** Heals the injected fault if this process is told to end: otherwise it would stay, and the user might not know. */
+    /** Heals the injected faults if this process is told to end: otherwise they would stay, and the user might not know. */
     private InterruptHandler healOnInterrupt(List<Injection> injected) {
         return new InterruptHandler(handler -> {
             handler.awaitStep();
-            injected.stream().filter(Injection::isActive).forEach(injection -> {
-                say("nonet: interrupted; healing " + injection.id() + " ...");
-                try {
-                    injection.heal();
-                    say("nonet: " + injection.id() + " is healed: " + injection.awaitHealed());
-                } catch (RuntimeException e) {
-                    say("nonet: cannot confirm that it is healed: " + e.getMessage());
-                }
-            });
+            Injections active =
+                    new Injections(injected.stream().filter(Injection::isActive).toList());
+            active.each().forEach(injection -> say("nonet: interrupted; healing " + injection.id() + " ..."));
+            try {
+                active.heal();
+                active.awaitHealed()
+                        .forEach((injection, proof) -> say("nonet: " + injection.id() + " is healed: " + proof));
+            } catch (RuntimeException e) {
+                say("nonet: cannot confirm that it is healed: " + e.getMessage());
+            }
         });
     }
 
-    /** Waits until a fault is proved to have its effect, and prints the proof. */
-    private void confirm(Injection injection) {
-        print(injection.id() + "  " + injection.fault().description() + ": injected");
-        print(injection.id() + "  confirmed: " + injection.awaitEffect());
+    /** Waits until faults are proved to have their effects, and prints the proofs. */
+    private void confirm(Injections injected) {
+        injected.each()
+                .forEach(injection ->
+                        print(injection.id() + "  " + injection.fault().description() + ": injected"));
+        injected.awaitEffect().forEach((injection, proof) -> print(injection.id() + "  confirmed: " + proof));
     }
 
     /** Waits for this time, and prints each new leader meanwhile. */
@@ -289,23 +267,30 @@ public record FaultyCluster(CliContext context, Cluster cluster, Chaos chaos) {
         return leaders;
     }
 
-    /** Heals the fault with this id, or prints that there is none. */
-    void heal(String id) {
+    /** Heals the faults with these ids together, and prints which are not active. */
+    void healByIds(List<String> ids) {
         Map<String, URI> addresses = addresses();
-        chaos.injection(id)
-                .ifPresentOrElse(this::heal, () -> say("There is no active fault " + id + "; nothing to heal."));
+        List<Injection> found = new ArrayList<>();
+        ids.stream().distinct().forEach(id -> chaos.injection(id)
+                .ifPresentOrElse(found::add, () -> say("There is no active fault " + id + "; nothing to heal.")));
+        heal(found);
         sayRestarted(addresses);
     }
 
-    /** Heals a fault, and proves that its targets work again. */
-    void heal(Injection injection) {
-        if (!injection.isActive()) {
-            // Its targets need not work: they may have a new fault.
-            print(injection.id() + "  healed earlier, by another command");
-            return;
+    /** Heals faults together, and proves that their targets work again. */
+    private void heal(List<Injection> injections) {
+        List<Injection> active = new ArrayList<>();
+        for (Injection injection : injections) {
+            if (injection.isActive()) {
+                active.add(injection);
+            } else {
+                // Its targets need not work: they may have a new fault.
+                print(injection.id() + "  healed earlier, by another command");
+            }
         }
-        injection.heal();
-        print(injection.id() + "  healed: " + injection.awaitHealed());
+        Injections together = new Injections(active);
+        together.heal();
+        together.awaitHealed().forEach((injection, proof) -> print(injection.id() + "  healed: " + proof));
     }
 
     /** Heals all faults, and repairs everything else that does not work. */

@@ -3,8 +3,8 @@ package io.nonet.cli.fault;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,17 +13,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "heal",
         header = "Heal faults.",
-        description = "Heals one fault, or all. Healing all also restores every machine, service, disk and link"
-                + " that does not work as it should, even if no known fault caused it, and finishes"
-                + " operations that were interrupted. Safe to repeat.",
+        description =
+                "Heals some faults together, or all. Healing all also restores every machine, service, disk and link"
+                        + " that does not work as it should, even if no known fault caused it, and finishes"
+                        + " operations that were interrupted. Safe to repeat.",
         footer = {"  ./nonet heal", "  ./nonet heal f2", "  ./nonet heal --wait"})
 public final class HealCommand extends ClusterCommand {
     @Parameters(
-            index = "0",
-            arity = "0..1",
+            arity = "0..*",
             paramLabel = "ID",
-            description = "The fault's ID, as nonet faults shows it. Default: all.")
-    private @Nullable String id;
+            description = "The faults' IDs, as nonet faults shows them. Default: all.")
+    private List<String> ids = List.of();
 
     @Option(
             names = "--wait",
@@ -44,11 +44,11 @@ public final class HealCommand extends ClusterCommand {
     @Override
     public Integer call() {
         Optional<FaultyCluster> healed;
-        if (id == null) {
+        if (ids.isEmpty()) {
             healed = new Healer(context, name(), commands, noRepair, Chaos::healAll).run();
         } else {
             FaultyCluster faulty = FaultyCluster.find(context, name(), noRepair);
-            faulty.heal(id);
+            faulty.healByIds(ids);
             healed = Optional.of(faulty);
         }
         if (wait) {

@@ -5,6 +5,7 @@ import io.nonet.chaos.NetworkFault;
 import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,8 @@ public final class LinkCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NODE",
-                description = "The first node: its name, leader:consul, leader:nomad, datacenter:NAME or host.")
+                completionCandidates = NodeWords.Candidates.class,
+                description = "The first side. " + NodeWords.HELP + " Or host.")
         private String one = "";
 
         @ArgGroup(multiplicity = "1")
@@ -158,7 +160,8 @@ public final class LinkCommands {
         @Parameters(
                 index = "0",
                 paramLabel = "NODE",
-                description = "The first node: its name, leader:consul, leader:nomad or datacenter:NAME.")
+                completionCandidates = NodeWords.Candidates.class,
+                description = "The first side. " + NodeWords.HELP)
         private String one = "";
 
         @Option(names = "--percent", paramLabel = "N", required = true, description = "The percentage to drop.")
@@ -173,7 +176,11 @@ public final class LinkCommands {
 
     /** A command that affects the traffic between two nodes. */
     private abstract static class LinkFaultCommand extends FaultCommand {
-        @Parameters(index = "1", paramLabel = "NODE", description = "The second node.")
+        @Parameters(
+                index = "1",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = "The second side.")
         private String other = "";
 
         @Option(names = "--one-way", description = "Affect only traffic from the first node to the second.")

@@ -9,13 +9,16 @@ import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.Scope;
 import io.nonet.chaos.link.TaskOrder;
 import io.nonet.chaos.link.Way;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
 import io.nonet.topology.Link;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,8 +38,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Cuts the connections between agents on different sides, open ones too, and verifies that"
                     + " they are cut.",
-            "NODE is a node's name, leader:consul or leader:nomad for the current leader, or host for"
-                    + " callers on this host: your own, and nonet's commands too. datacenter:NAME stands for all nodes of one of Nomad's datacenters.",
+            "NODE: " + NodeWords.HELP + " Or host for callers on this host: your own, and nonet's commands too.",
             ServiceSides.HELP,
             "Not cut: without --tasks, the traffic of the nodes' tasks; and HTTPS between nodes (port 8501, and port 4646 except"
                     + " among Nomad clients)."
@@ -56,10 +58,18 @@ import picocli.CommandLine.Parameters;
             "  ./nonet partition host / leader:consul --service consul"
         })
 public final class PartitionCommand extends FaultCommand {
-    @Parameters(arity = "0..*", paramLabel = "NODE", description = "The nodes of each side, with / between the sides.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "NODE",
+            completionCandidates = NodeWords.Candidates.class,
+            description = "The nodes of each side, with / between the sides.")
     private List<String> words = List.of();
 
-    @Option(names = "--isolate", paramLabel = "NODE", description = "Cut this node off from all others.")
+    @Option(
+            names = "--isolate",
+            paramLabel = "NODE",
+            completionCandidates = NodeWords.Candidates.class,
+            description = "Cut these nodes off from all others; they still reach each other.")
     private @Nullable String isolate;
 
     @Option(names = "--halves", description = "Separate the first half of all nodes from the second half.")
@@ -73,6 +83,7 @@ public final class PartitionCommand extends FaultCommand {
     @Option(
             names = "--bridge",
             paramLabel = "NODE",
+            completionCandidates = NodeWords.Candidates.class,
             description = "Separate two halves; only this node still reaches both.")
     private @Nullable String bridge;
 
@@ -82,6 +93,7 @@ public final class PartitionCommand extends FaultCommand {
     @Option(
             names = "--among",
             paramLabel = "NODE",
+            completionCandidates = NodeWords.Candidates.class,
             split = ",",
             description = "The nodes for --halves, --majority, --bridge or --ring. Default: all nodes.")
     private List<String> among = List.of();
@@ -168,39 +180,50 @@ public final class PartitionCommand extends FaultCommand {
     }
 
     private Partition partition(FaultyCluster cluster) {
-        if (Link.HOST.equals(isolate)) {
-            return Partition.split(List.of(List.of(Link.HOST), allNodes(cluster)));
-        }
-        if (isolate != null && isolate.startsWith(FaultyCluster.DATACENTER)) {
-            return Partition.isolateDatacenter(
-                    cluster.cluster().topology(), isolate.substring(FaultyCluster.DATACENTER.length()));
-        }
         if (isolate != null) {
-            return Partition.isolate(cluster.cluster().topology(), cluster.nodeName(isolate));
+            List<String> inside = cluster.nodeNames(isolate);
+            List<String> outside = allNodes(cluster).stream()
+                    .filter(node -> !inside.contains(node))
+                    .toList();
+            if (outside.isEmpty()) {
+                throw wrong("--isolate: " + isolate + " leaves no other node to be cut off from; name fewer nodes");
+            }
+            return Partition.split(List.of(inside, outside));
         }
         if (!links.isEmpty()) {
-            return Partition.links(withNodeNames(links, cluster::nodeName));
+            return Partition.links(withNodeNames(links, cluster::nodeNames));
         }
         return isShape() ? shape(cluster) : sides(cluster);
     }
 
     /** Replaces words such as {@code leader:consul} in links by the names of nodes. */
-    static List<String> withNodeNames(List<String> links, UnaryOperator<String> nodeName) {
-        return links.stream()
-                .map(Way::parse)
-                .map(way -> new Way(nodeName.apply(way.from()), nodeName.apply(way.to())).toString())
-                .toList();
+    static List<String> withNodeNames(List<String> links, Function<String, List<String>> nodeNames) {
+        Map<String, List<String>> meant = new HashMap<>();
+        List<String> named = new ArrayList<>();
+        for (String link : links) {
+            Way way = Way.parse(link);
+            List<String> senders = meant.computeIfAbsent(way.from(), nodeNames);
+            List<String> receivers = meant.computeIfAbsent(way.to(), nodeNames);
+            // A role may include the node at the other end. If that is all, Way refuses it.
+            boolean isSingle = senders.size() == 1 && receivers.size() == 1;
+            for (String from : senders) {
+                receivers.stream()
+                        .filter(to -> isSingle || !to.equals(from))
+                        .forEach(to -> named.add(new Way(from, to).toString()));
+            }
+        }
+        return named;
     }
 
     /** The partition of {@code --halves}, {@code --majority}, {@code --bridge} or {@code --ring}. */
     private Partition shape(FaultyCluster cluster) {
-        List<String> nodes = among.isEmpty()
-                ? allNodes(cluster)
-                : among.stream()
-                        .flatMap(word -> cluster.nodeNames(word).stream())
-                        .toList();
+        List<String> nodes = among.isEmpty() ? allNodes(cluster) : cluster.nodeNames(String.join(",", among));
         if (bridge != null) {
-            return Partition.bridge(nodes, cluster.nodeName(bridge));
+            return Partition.bridge(
+                    nodes,
+                    bridge.equals(Link.HOST)
+                            ? bridge
+                            : cluster.cluster().node(bridge).name());
         }
         if (majority) {
             return Partition.majority(nodes);
@@ -227,9 +250,7 @@ public final class PartitionCommand extends FaultCommand {
 
     private Partition sides(FaultyCluster cluster) {
         List<List<String>> sides = sides().stream()
-                .map(side -> side.stream()
-                        .flatMap(word -> cluster.nodeNames(word).stream())
-                        .toList())
+                .map(side -> side.isEmpty() ? side : cluster.nodeNames(String.join(",", side)))
                 .toList();
         if (!oneWay) {
             return Partition.split(sides);

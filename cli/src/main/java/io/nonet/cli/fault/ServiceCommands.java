@@ -12,7 +12,11 @@ import io.nonet.chaos.ProcessFault.Action;
 import io.nonet.chaos.SealFault;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cli.fault.FaultyCluster.FaultCommand;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NamedNode;
+import io.nonet.cluster.Parallel;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.ServiceControl;
 import io.nonet.topology.Agent;
@@ -20,9 +24,13 @@ import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -32,64 +40,74 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that affect one service of a node, such as {@code nonet kill} and {@code nonet pause}. */
 public final class ServiceCommands {
-    private static final String NODE =
-            "A node's name, leader:consul, leader:nomad, or datacenter:NAME for each of its nodes.";
-    private static final String USUAL = " Default: consul for leader:consul and where Nomad does not run, else nomad.";
+    private static final String USUAL =
+            " Default: the agent of the role, leader or follower; else nomad where that runs, else consul.";
     private static final String CAN_PAUSE = "consul, nomad, vault or dockerd";
     private static final String OR_MACHINE = "consul, nomad, vault, dockerd, or machine for the whole node." + USUAL;
 
     private ServiceCommands() {}
 
-    /** A command that breaks something on one node. */
-    private abstract static class NodeFaultCommand extends FaultCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = NODE)
-        private String node = "";
-
-        @Override
-        final List<Fault> faults(FaultyCluster cluster) {
-            return cluster.nodes(node).stream().map(this::fault).toList();
-        }
-
-        abstract Fault fault(NodeSpec target);
+    /** The faults for the arguments {@code NODE... [SERVICE]}, each once. */
+    private static <F extends Fault> List<F> forEachNode(
+            FaultyCluster cluster, List<String> arguments, BiFunction<NamedNode, @Nullable String, F> fault) {
+        NodeWords words = NodeWords.of(arguments, cluster.cluster().topology());
+        return cluster.cluster().resolve(words.nodes()).stream()
+                .map(node -> fault.apply(node, words.service()))
+                .distinct()
+                .toList();
     }
 
     @Command(
             name = "kill",
             header = "Kill an agent (SIGKILL), or a whole machine; it stays down until healed.",
-            description = "Kills one service of a node; the machine and its other services keep running. SERVICE"
-                    + " machine cuts the power of the whole node.",
+            description =
+                    "Kills one service of each node, all at the same time; the machine and its other services keep running. SERVICE"
+                            + " machine cuts the power of the whole node.",
             footer = {
                 "  ./nonet kill leader:nomad",
+                "  ./nonet kill consul-1 consul-2",
                 "  ./nonet kill nomad-client-0 dockerd --for 20s",
                 "  ./nonet kill consul-1 machine"
             })
-    public static final class Kill extends NodeFaultCommand {
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = OR_MACHINE)
-        private @Nullable String service;
+    public static final class Kill extends FaultCommand {
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: " + OR_MACHINE})
+        private List<String> words = List.of();
 
         @Override
-        Fault fault(NodeSpec target) {
-            return kill(target, service);
+        List<Fault> faults(FaultyCluster cluster) {
+            return forEachNode(cluster, words, ServiceCommands::kill);
         }
     }
 
     @Command(
             name = "restart",
             header = "Restart an agent gracefully, or a machine.",
-            description =
-                    "Stops a service of a node gracefully (SIGTERM) and starts it again. SERVICE machine cuts the"
-                            + " power of the whole node and starts it again. Refuses if the other servers have no quorum meanwhile.",
+            description = {
+                "Stops a service gracefully and starts it again. The signal is SIGTERM; Nomad gets SIGINT if your files set"
+                        + " leave_on_interrupt, and with nonet up --like. SERVICE machine cuts the power of the whole node and starts it again.",
+                "Several nodes restart at the same time, even if that costs a quorum meanwhile; only a datacenter with several servers goes"
+                        + " node by node. Refuses if the quorum depends on a single one of them."
+            },
             footer = {
                 "  ./nonet restart nomad-server-1",
+                "  ./nonet restart nomad-client",
                 "  ./nonet restart nomad-client-0 dockerd",
                 "  ./nonet restart nomad-client-0 machine"
             })
     public static final class Restart extends ClusterCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = NODE)
-        private String node = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = OR_MACHINE)
-        private @Nullable String service;
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: " + OR_MACHINE})
+        private List<String> words = List.of();
 
         @Mixin
         private Force force = new Force();
@@ -101,19 +119,41 @@ public final class ServiceCommands {
         public Integer call() {
             FaultyCluster cluster = FaultyCluster.find(context, name(), noRepair);
             Topology topology = cluster.cluster().topology();
-            List<NodeSpec> targets = cluster.nodes(node);
-            targets.forEach(
-                    target -> serviceOrMachine(target, service, Action.RESTART).check(topology));
-            for (NodeSpec target : targets) {
-                Fault restart = serviceOrMachine(target, service, Action.RESTART);
-                List<Service> services = restart instanceof ProcessFault process
-                        ? List.of(process.service())
-                        : List.of(Service.values());
-                force.run(cluster.cluster(), () -> cluster.cluster()
-                        .operations()
-                        .restarting(topology.node(target.name()), services, () -> cluster.injectRestart(restart)));
+            List<Fault> restarts =
+                    forEachNode(cluster, words, (node, service) -> serviceOrMachine(node, service, Action.RESTART));
+            restarts.forEach(restart -> restart.check(topology));
+            if (isDatacenterOfServers(topology, restarts)) {
+                restarts.forEach(restart -> restart(cluster, List.of(restart)));
+            } else {
+                restart(cluster, restarts);
             }
             return ExitCode.OK;
+        }
+
+        /** Whoever names only a datacenter has not asked for the loss of a quorum. */
+        private boolean isDatacenterOfServers(Topology topology, List<Fault> restarts) {
+            return String.join(",", NodeWords.of(words, topology).nodes()).matches("datacenter:[^,]*")
+                    && restarts.stream()
+                                    .filter(restart -> !isOnlyClient(topology.node(nodeOf(restart))))
+                                    .count()
+                            > 1;
+        }
+
+        private static String nodeOf(Fault restart) {
+            return restart instanceof ProcessFault process ? process.node() : ((MachineFault) restart).node();
+        }
+
+        private void restart(FaultyCluster faulty, List<Fault> restarts) {
+            Cluster cluster = faulty.cluster();
+            Map<NodeSpec, List<Service>> services = new LinkedHashMap<>();
+            for (Fault restart : restarts) {
+                services.computeIfAbsent(cluster.topology().node(nodeOf(restart)), node -> new ArrayList<>())
+                        .addAll(
+                                restart instanceof ProcessFault process
+                                        ? List.of(process.service())
+                                        : List.of(Service.values()));
+            }
+            force.run(cluster, () -> cluster.operations().restarting(services, () -> faulty.injectRestarts(restarts)));
         }
     }
 
@@ -126,13 +166,18 @@ public final class ServiceCommands {
                 "  ./nonet pause leader:consul consul --for 10s",
                 "  ./nonet pause nomad-client-0; ./nonet resume nomad-client-0"
             })
-    public static final class Pause extends NodeFaultCommand {
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = CAN_PAUSE + "." + USUAL)
-        private @Nullable String service;
+    public static final class Pause extends FaultCommand {
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: " + CAN_PAUSE + "." + USUAL})
+        private List<String> words = List.of();
 
         @Override
-        Fault fault(NodeSpec target) {
-            return pause(target, service);
+        List<Fault> faults(FaultyCluster cluster) {
+            return forEachNode(cluster, words, ServiceCommands::pause);
         }
     }
 
@@ -142,48 +187,67 @@ public final class ServiceCommands {
             description = "Ends every pause of a node's service, and verifies that it answers again.",
             footer = {"  ./nonet resume nomad-client-0"})
     public static final class Resume extends ClusterCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = NODE)
-        private String node = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = CAN_PAUSE + "." + USUAL)
-        private @Nullable String service;
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: " + CAN_PAUSE + "." + USUAL})
+        private List<String> words = List.of();
 
         @Override
         public Integer call() {
             FaultyCluster cluster = FaultyCluster.find(context, name());
-            cluster.nodes(node).forEach(target -> resume(cluster, target));
+            List<ProcessFault> pauses = forEachNode(cluster, words, ServiceCommands::pause);
+            pauses.forEach(pause -> requireService(cluster.cluster().topology(), pause));
+            List<ActiveFault> active = cluster.chaos().active();
+            cluster.healByIds(active.stream()
+                    .filter(fault -> pauses.contains(fault.fault()))
+                    .map(ActiveFault::id)
+                    .toList());
+            Parallel.forEach(
+                    pauses.stream()
+                            .filter(pause -> active.stream()
+                                    .noneMatch(fault -> fault.fault().equals(pause)))
+                            .toList(),
+                    pause -> resumeWithoutFault(cluster, pause));
+            for (ActiveFault left : cluster.chaos().active()) {
+                if (left.fault() instanceof ProcessFault other && other.action() == Action.PAUSE) {
+                    terminal.say("Still paused: " + other.targets().get(0) + ". Resume it by its name, or heal "
+                            + left.id() + ".");
+                }
+            }
             return ExitCode.OK;
         }
 
-        private void resume(FaultyCluster cluster, NodeSpec target) {
-            ProcessFault pause = pause(target, service);
+        private static void requireService(Topology topology, ProcessFault pause) {
             String label = pause.service().label();
-            List<String> own = Service.of(cluster.cluster().topology(), cluster.node(target.name())).stream()
+            List<String> own = Service.of(topology, topology.node(pause.node())).stream()
                     .filter(one -> one != Service.LINK)
                     .map(Service::label)
                     .toList();
             if (!own.contains(label)) {
-                throw new TopologyException("service of " + target.name(), String.join(", ", own), label);
+                throw new TopologyException("service of " + pause.node(), String.join(", ", own), label);
             }
-            List<ActiveFault> active = cluster.chaos().active();
-            List<ActiveFault> pauses =
-                    active.stream().filter(fault -> fault.fault().equals(pause)).toList();
-            Optional<ActiveFault> starvation = active.stream()
+        }
+
+        private void resumeWithoutFault(FaultyCluster cluster, ProcessFault pause) {
+            String target = pause.targets().get(0);
+            Optional<ActiveFault> starvation = cluster.chaos().active().stream()
                     .filter(fault -> fault.fault() instanceof CpuStarvationFault starved
                             && starved.targets().equals(pause.targets()))
                     .findFirst();
-            ServiceControl services = cluster.cluster().machine(target).services();
-            if (!pauses.isEmpty()) {
-                pauses.forEach(fault -> cluster.chaos().injection(fault.id()).ifPresent(cluster::heal));
-            } else if (starvation.isPresent()) {
-                terminal.say(target.name() + "/" + label + " is not paused, but starved; heal "
+            ServiceControl services = cluster.cluster().machine(pause.node()).services();
+            if (starvation.isPresent()) {
+                terminal.say(target + " is not paused, but starved; heal "
                         + starvation.get().id() + ".");
             } else if (services.isPaused(pause.service())) {
                 // Somebody paused it by hand, or a test did whose record of faults is gone.
                 services.resume(pause.service());
-                terminal.print(target.name() + "/" + label + ": resumed; it was paused, but not by a known fault");
+                terminal.print(target + ": resumed; it was paused, but not by a known fault");
             } else {
-                terminal.say(target.name() + "/" + label + " is not paused; nothing to resume.");
+                terminal.say(target + " is not paused; nothing to resume.");
             }
         }
     }
@@ -201,11 +265,16 @@ public final class ServiceCommands {
                 "On a client, --full fills the disk of its allocations. That needs nonet up --client-disks."
             },
             footer = {"  ./nonet disk leader:consul --full", "  ./nonet disk nomad-server-1 --stall --for 20s"})
-    public static final class Disk extends NodeFaultCommand {
+    public static final class Disk extends FaultCommand {
         private static final String AGENTS = "consul, nomad or allocations";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = AGENTS + "." + USUAL)
-        private @Nullable String service;
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: " + AGENTS + "." + USUAL})
+        private List<String> words = List.of();
 
         @ArgGroup(multiplicity = "1")
         private How how = new How();
@@ -219,13 +288,17 @@ public final class ServiceCommands {
         }
 
         @Override
-        Fault fault(NodeSpec target) {
+        List<Fault> faults(FaultyCluster cluster) {
+            return forEachNode(cluster, words, this::fault);
+        }
+
+        Fault fault(NamedNode target, @Nullable String service) {
             // --full=false does not mean --stall.
             if (how.full == how.stall) {
                 throw wrong("expected one of --full and --stall");
             }
-            boolean isOnlyClient = target.roles().equals(List.of(Role.NOMAD_CLIENT));
-            if (how.full && ("allocations".equals(service) || (service == null && isOnlyClient))) {
+            boolean isClient = isOnlyClient(target.node()) || target.role().equals(Optional.of(Role.NOMAD_CLIENT));
+            if (how.full && ("allocations".equals(service) || (service == null && isClient))) {
                 return new FullClientDisk(target.name());
             }
             return new DiskFault(
@@ -245,9 +318,14 @@ public final class ServiceCommands {
             },
             footer = {"  ./nonet starve leader:nomad --cpu --for 30s", "  ./nonet starve nomad-client-0 consul --files"
             })
-    public static final class Starve extends NodeFaultCommand {
-        @Parameters(index = "1", arity = "0..1", paramLabel = "SERVICE", description = "consul or nomad." + USUAL)
-        private @Nullable Agent agent;
+    public static final class Starve extends FaultCommand {
+        @Parameters(
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {NodeWords.HELP, "SERVICE: consul or nomad." + USUAL})
+        private List<String> words = List.of();
 
         @ArgGroup(multiplicity = "1")
         private Resource resource = new Resource();
@@ -261,12 +339,20 @@ public final class ServiceCommands {
         }
 
         @Override
-        Fault fault(NodeSpec target) {
+        List<Fault> faults(FaultyCluster cluster) {
+            return forEachNode(cluster, words, this::fault);
+        }
+
+        Fault fault(NamedNode target, @Nullable String service) {
             if (resource.cpu == resource.files) {
                 throw wrong("expected one of --cpu and --files");
             }
-            Agent usual = target.role().runsNomad() ? Agent.NOMAD : Agent.CONSUL;
-            Agent starved = agent == null ? usual : agent;
+            Agent starved = service == null
+                    ? target.agent()
+                    : Arrays.stream(Agent.values())
+                            .filter(agent -> agent.label().equalsIgnoreCase(service))
+                            .findFirst()
+                            .orElseThrow(() -> new TopologyException("service", "consul or nomad", service));
             return resource.files
                     ? new OpenFilesFault(target.name(), starved)
                     : new CpuStarvationFault(target.name(), starved);
@@ -287,16 +373,20 @@ public final class ServiceCommands {
         }
     }
 
-    public static Fault kill(NodeSpec target, @Nullable String service) {
+    private static boolean isOnlyClient(NodeSpec node) {
+        return node.roles().equals(List.of(Role.NOMAD_CLIENT));
+    }
+
+    public static Fault kill(NamedNode target, @Nullable String service) {
         return serviceOrMachine(target, service, Action.KILL);
     }
 
-    public static ProcessFault pause(NodeSpec target, @Nullable String service) {
+    public static ProcessFault pause(NamedNode target, @Nullable String service) {
         return new ProcessFault(target.name(), service(target, service, CAN_PAUSE), Action.PAUSE);
     }
 
     /** The fault that kills or restarts a service of a node, or the whole machine if the word is {@code machine}. */
-    private static Fault serviceOrMachine(NodeSpec target, @Nullable String word, Action action) {
+    private static Fault serviceOrMachine(NamedNode target, @Nullable String word, Action action) {
         if ("machine".equals(word)) {
             return new MachineFault(target.name());
         }
@@ -305,14 +395,14 @@ public final class ServiceCommands {
     }
 
     /**
-     * The service that the user means. Without a word it is Nomad where that runs, else Consul.
+     * The service that the user means. Without a word it is the node's {@linkplain NamedNode#agent agent}.
      *
      * @param expected the words that the command accepts, for the message
      * @throws TopologyException if there is no such service
      */
-    static Service service(NodeSpec node, @Nullable String word, String expected) {
+    static Service service(NamedNode node, @Nullable String word, String expected) {
         if (word == null) {
-            return node.role().runsNomad() ? Service.NOMAD : Service.CONSUL;
+            return Service.of(node.agent());
         }
         return Arrays.stream(Service.values())
                 .filter(service -> service.label().equals(word))

@@ -4,6 +4,7 @@ import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.Force;
 import io.nonet.cli.fault.NoRepair;
@@ -18,19 +19,15 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Release;
-import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.UpgradeRules;
 import io.nonet.topology.Versions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -63,7 +60,8 @@ public final class UpgradeCommand extends ClusterCommand {
     @Parameters(
             paramLabel = "NODE",
             arity = "0..*",
-            description = "Node names, or roles such as nomad-client. Default: all nodes.")
+            completionCandidates = NodeWords.Candidates.class,
+            description = NodeWords.HELP + " Default: all nodes.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(names = "--consul", paramLabel = "VERSION", description = "The new version of Consul.")
@@ -84,7 +82,8 @@ public final class UpgradeCommand extends ClusterCommand {
         Cluster cluster = FaultyCluster.find(context, name(), noRepair).cluster();
         cluster.place().require(Capability.UPGRADES);
         Topology before = cluster.topology();
-        Topology after = upgraded(before, chosenNodes(before), versions);
+        List<NodeSpec> chosen = nodes.isEmpty() ? before.nodes() : cluster.nodes(nodes.toArray(String[]::new));
+        Topology after = upgraded(before, chosen, versions);
         VersionCheck.requireUpgradable(before, after);
         warn(Stream.concat(Release.warnings(after).stream(), UpgradeRules.warnings(before, after).stream())
                 .distinct()
@@ -92,7 +91,7 @@ public final class UpgradeCommand extends ClusterCommand {
         if (before.nodes().stream().anyMatch(node -> !before.versions(node).equals(after.versions(node)))) {
             context.host().buildNonDefaultImages(after);
         }
-        upgrade(cluster, after);
+        upgrade(cluster, chosen, after);
         return ExitCode.OK;
     }
 
@@ -114,20 +113,8 @@ public final class UpgradeCommand extends ClusterCommand {
         return versions;
     }
 
-    private Set<NodeSpec> chosenNodes(Topology topology) {
-        Set<NodeSpec> chosen = new LinkedHashSet<>(nodes.isEmpty() ? topology.nodes() : List.of());
-        for (String word : nodes) {
-            Arrays.stream(Role.values())
-                    .filter(role -> role.label().equals(word))
-                    .findFirst()
-                    .ifPresentOrElse(
-                            role -> chosen.addAll(topology.nodes(role)), () -> chosen.add(topology.node(word)));
-        }
-        return chosen;
-    }
-
     /** The topology in which the chosen nodes have the new versions. */
-    private Topology upgraded(Topology topology, Set<NodeSpec> chosen, Map<Agent, String> versions) {
+    private Topology upgraded(Topology topology, List<NodeSpec> chosen, Map<Agent, String> versions) {
         Topology upgraded = topology;
         for (Map.Entry<Agent, String> asked : versions.entrySet()) {
             Agent agent = asked.getKey();
@@ -150,10 +137,10 @@ public final class UpgradeCommand extends ClusterCommand {
      * @throws io.nonet.cluster.NotReadyException if the cluster is not ready before the first upgrade or after any, or if an agent does
      *     not start in the new version; the remaining agents are not upgraded then
      */
-    private void upgrade(Cluster cluster, Topology target) {
+    private void upgrade(Cluster cluster, List<NodeSpec> chosen, Topology target) {
         SoleUse use = SoleUse.begin(cluster.directory());
         try (InterruptHandler handler = new InterruptHandler(signal -> interrupted(signal, cluster))) {
-            force.run(cluster, () -> cluster.operations().asOne(operation(cluster.topology()), () -> {
+            force.run(cluster, () -> cluster.operations().asOne(operation(chosen), () -> {
                 requireReady(cluster);
                 cluster.systems().forEach(system -> upgrade(cluster, system, target, handler));
             }));
@@ -164,11 +151,13 @@ public final class UpgradeCommand extends ClusterCommand {
         terminal.print("Cluster " + cluster.name() + " runs " + HumanText.versions(cluster.topology()) + ".");
     }
 
-    private UnfinishedOperation operation(Topology topology) {
+    private UnfinishedOperation operation(List<NodeSpec> chosen) {
         List<String> subjects = new ArrayList<>();
-        List<String> arguments = new ArrayList<>(nodes);
+        // By name: another server may lead when the rest is done.
+        List<String> arguments = new ArrayList<>(
+                nodes.isEmpty() ? nodes : chosen.stream().map(NodeSpec::name).toList());
         versions().forEach((agent, version) -> {
-            chosenNodes(topology).stream()
+            chosen.stream()
                     .filter(node -> node.runs(agent))
                     .forEach(node -> subjects.add(node.name() + "/" + agent.label()));
             arguments.addAll(List.of("--" + agent.label(), version));

@@ -1,13 +1,14 @@
 package io.nonet.cli.operate;
 
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cluster.Cluster;
+import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.Reconfiguration;
 import io.nonet.pipeline.internal.host.InputFile;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
 import io.nonet.topology.TopologyException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ public final class ConfigureCommand extends ChangeCommand {
             arity = "2..*",
             paramLabel = "NODE|ROLE... FILE",
             hideParamSyntax = true,
-            description = "Names of nodes, or consul-server, nomad-server or nomad-client; and last the file.")
+            description = NodeWords.HELP + " The file comes last.")
     private List<String> words = new ArrayList<>();
 
     @Option(names = "--restart", description = "Restart the agents, the leader as the last server. Tasks keep running.")
@@ -67,8 +68,9 @@ public final class ConfigureCommand extends ChangeCommand {
 
     @Override
     void change(Cluster cluster, InterruptHandler handler) {
-        List<NodeSpec> nodes = nodes(cluster, words.subList(0, words.size() - 1));
-        Agent chosen = agent == null ? guess(cluster, nodes) : agent;
+        List<NamedNode> named = cluster.resolve(words.subList(0, words.size() - 1));
+        List<NodeSpec> nodes = named.stream().map(NamedNode::node).distinct().toList();
+        Agent chosen = agent == null ? guess(cluster, named) : agent;
         List<NodeSpec> without =
                 nodes.stream().filter(node -> !node.runs(chosen)).toList();
         if (!without.isEmpty()) {
@@ -90,24 +92,20 @@ public final class ConfigureCommand extends ChangeCommand {
     }
 
     /** Both agents refuse most keys that they do not know, so most files suit only one. */
-    private Agent guess(Cluster cluster, List<NodeSpec> nodes) {
+    private Agent guess(Cluster cluster, List<NamedNode> nodes) {
         List<Agent> running = Stream.of(Agent.values())
-                .filter(one -> nodes.stream().allMatch(node -> node.runs(one)))
+                .filter(one -> nodes.stream().allMatch(node -> node.node().runs(one)))
                 .toList();
         if (running.size() == 1) {
             return running.get(0);
         }
         Map<Agent, String> refusals = new EnumMap<>(Agent.class);
-        running.forEach(one -> refusal(cluster, one, nodes.get(0)).ifPresent(why -> refusals.put(one, why)));
+        running.forEach(one -> refusal(cluster, one, nodes.get(0).node()).ifPresent(why -> refusals.put(one, why)));
         if (refusals.size() == 1) {
             return refusals.containsKey(Agent.CONSUL) ? Agent.NOMAD : Agent.CONSUL;
         }
-        List<Agent> byRole = words.subList(0, words.size() - 1).stream()
-                .flatMap(word -> role(word)
-                        .map(Stream::of)
-                        .orElseGet(() -> word.startsWith("leader:")
-                                ? Stream.of(word.endsWith("consul") ? Role.CONSUL_SERVER : Role.NOMAD_SERVER)
-                                : cluster.topology().node(word).roles().stream()))
+        List<Agent> byRole = nodes.stream()
+                .flatMap(named -> named.role().map(List::of).orElseGet(named.node()::roles).stream())
                 .map(role -> role.runsNomad() ? Agent.NOMAD : Agent.CONSUL)
                 .distinct()
                 .toList();

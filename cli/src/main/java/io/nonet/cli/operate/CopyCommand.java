@@ -2,15 +2,18 @@ package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NodeCopy;
+import io.nonet.cluster.Parallel;
 import io.nonet.observe.FileErrors;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
 import io.nonet.topology.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Parameters;
         header = "Copy files to or from a node.",
         description = {
             "Copies a file or a folder of up to 2 GiB, as cp -r does. One of both paths is NODE:/PATH.",
+            "NODE: " + NodeWords.HELP + " Copies from several nodes go into a folder TO/NODE for each.",
             "Copies on a node keep their modes, and belong to root. Only you can read copies from a node."
         },
         footer = {
@@ -29,8 +33,10 @@ import picocli.CommandLine.Parameters;
             "  ./nonet cp consul-1:/var/log/nonet logs"
         })
 public final class CopyCommand extends ClusterCommand {
+    private static final String WORD = "(?:(?:leader|followers?|datacenter):)?[a-z0-9][a-z0-9-]*";
+
     /** A local path with a colon begins with a dot or a slash. */
-    private static final Pattern ON_NODE = Pattern.compile("(?s)([a-z0-9][a-z0-9-]*):(.*)");
+    private static final Pattern ON_NODE = Pattern.compile("(?s)(" + WORD + "(?:," + WORD + ")*):(.*)");
 
     @Parameters(index = "0", paramLabel = "FROM", description = "A path, or NODE:/PATH.")
     private String from = "";
@@ -49,25 +55,34 @@ public final class CopyCommand extends ClusterCommand {
             throw wrong("expected an absolute path after " + remote.group(1) + ":, found '" + remote.group(2) + "'");
         }
         Cluster cluster = context.open(name());
-        NodeSpec node = cluster.topology().node(remote.group(1));
-        if (!cluster.machine(node).isUp()) {
-            throw new MachineException(node.name(), "its machine is down; see ./nonet status" + nameOption(name()));
-        }
-        NodeCopy copy = NodeCopy.on(cluster, node);
-        try {
-            if (uploads) {
-                copy.upload(Path.of(from), remote.group(2));
-            } else {
-                if (to.endsWith("/")) {
-                    Files.createDirectories(Path.of(to));
-                }
-                warn(copy.download(remote.group(2), Path.of(to)).stream()
-                        .map(left -> "left out " + left + ", which is neither a file nor a folder")
-                        .toList());
+        List<NodeSpec> nodes = cluster.nodes(remote.group(1));
+        for (NodeSpec node : nodes) {
+            if (!cluster.machine(node).isUp()) {
+                throw new MachineException(node.name(), "its machine is down; see ./nonet status" + nameOption(name()));
             }
-        } catch (IOException e) {
-            throw new WrongFileException("Cannot copy " + from + " to " + to + ": " + FileErrors.reason(e), e);
         }
+        String path = remote.group(2);
+        Parallel.forEach(nodes, node -> {
+            NodeCopy copy = NodeCopy.on(cluster, node);
+            try {
+                if (uploads) {
+                    copy.upload(Path.of(from), path);
+                } else {
+                    download(copy, path, nodes.size() == 1 ? to : Path.of(to, node.name()) + "/");
+                }
+            } catch (IOException e) {
+                throw new WrongFileException("Cannot copy " + from + " to " + to + ": " + FileErrors.reason(e), e);
+            }
+        });
         return ExitCode.OK;
+    }
+
+    private void download(NodeCopy copy, String path, String local) throws IOException {
+        if (local.endsWith("/")) {
+            Files.createDirectories(Path.of(local));
+        }
+        warn(copy.download(path, Path.of(local)).stream()
+                .map(left -> "left out " + left + ", which is neither a file nor a folder")
+                .toList());
     }
 }

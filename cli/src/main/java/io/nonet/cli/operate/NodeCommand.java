@@ -2,11 +2,13 @@ package io.nonet.cli.operate;
 
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliCommand;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cluster.Cluster;
 import io.nonet.cluster.NodeChanges;
 import io.nonet.cluster.UnfinishedOperation;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,9 +32,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"  ./nonet node add nomad-client", "  ./nonet node replace consul-1 --new-address"})
 public final class NodeCommand extends CliCommand {
-    private static final String NODES =
-            "Names of nodes, roles such as consul-server, or leader:consul and leader:nomad.";
-
     @Override
     public Integer call() {
         throw wrong("expected add, remove, replace or wipe after node");
@@ -105,9 +104,11 @@ public final class NodeCommand extends CliCommand {
         @Override
         void change(Cluster cluster, InterruptHandler handler) {
             step(cluster, handler, List.of(), changes -> {
-                NodeSpec added = role(like)
+                NodeSpec added = Stream.of(Role.values())
+                        .filter(role -> role.label().equals(like))
+                        .findFirst()
                         .map(changes::add)
-                        .orElseGet(() -> changes.add(cluster.topology().node(like)));
+                        .orElseGet(() -> changes.add(cluster.node(like)));
                 terminal.print("Added " + withAddress(cluster, added) + ".");
             });
             awaitReady(cluster);
@@ -122,7 +123,12 @@ public final class NodeCommand extends CliCommand {
                             + " For one that is off, the others are told that it is gone. The last server stays.",
             footer = {"  ./nonet node remove nomad-client-2", "  ./nonet node remove consul-3 nomad-server-3"})
     static final class Remove extends Change {
-        @Parameters(arity = "1..*", paramLabel = "NODE", description = NODES)
+        @Parameters(
+                split = ",",
+                arity = "1..*",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = NodeWords.HELP)
         private List<String> words = new ArrayList<>();
 
         @Override
@@ -159,7 +165,11 @@ public final class NodeCommand extends CliCommand {
                 "  ./nonet node replace nomad-server-1 --new-address --keep-data"
             })
     static final class Replace extends Change {
-        @Parameters(arity = "1..*", paramLabel = "NODE", description = NODES)
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = NodeWords.HELP)
         private List<String> words = new ArrayList<>();
 
         @Option(names = "--new-address", description = "Give it another address. Default: the same.")
@@ -193,7 +203,11 @@ public final class NodeCommand extends CliCommand {
                             + " and host volumes stay. WIPING ALL SERVERS OF A SYSTEM LOSES ALL THAT IT HAS STORED.",
             footer = {"  ./nonet node wipe consul-2", "  ./nonet node wipe consul-server nomad-server"})
     static final class Wipe extends Change {
-        @Parameters(arity = "1..*", paramLabel = "NODE", description = NODES)
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = NodeWords.HELP)
         private List<String> words = new ArrayList<>();
 
         @Override

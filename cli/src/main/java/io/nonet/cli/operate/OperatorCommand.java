@@ -11,11 +11,8 @@ import io.nonet.cluster.SoleUse;
 import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.pipeline.internal.host.StepPrinter;
 import io.nonet.topology.NodeSpec;
-import io.nonet.topology.Role;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /** A command that changes a running cluster. It prints each step, and has the cluster to itself meanwhile. */
@@ -66,27 +63,8 @@ abstract class OperatorCommand extends ClusterCommand {
                 .forEach(operation -> terminal.say("  To do the rest: ./" + operation.commandLine(name())));
     }
 
-    /** The nodes that these words mean: names, roles, {@code leader:consul} or {@code leader:nomad}. */
-    final List<NodeSpec> nodes(Cluster cluster, List<String> words) {
-        return words.stream()
-                .flatMap(word -> role(word)
-                        .map(role -> requireSome(word, cluster.topology().nodes(role)).stream())
-                        .orElseGet(() -> Stream.of(faulty(cluster).node(word))))
-                .distinct()
-                .toList();
-    }
-
-    private List<NodeSpec> requireSome(String role, List<NodeSpec> nodes) {
-        if (nodes.isEmpty()) {
-            throw wrong("cluster " + name() + " has no " + role);
-        }
-        return nodes;
-    }
-
-    static Optional<Role> role(String word) {
-        return Stream.of(Role.values())
-                .filter(role -> role.label().equals(word))
-                .findFirst();
+    static List<NodeSpec> nodes(Cluster cluster, List<String> words) {
+        return cluster.nodes(words.toArray(String[]::new));
     }
 
     static String names(List<NodeSpec> nodes) {

@@ -2,6 +2,7 @@ package io.nonet.cli.operate;
 
 import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cluster.AgentSystem;
 import io.nonet.cluster.CertificateRotation;
 import io.nonet.cluster.Cluster;
@@ -93,7 +94,11 @@ public final class RotateCommand extends CliCommand {
                 "  ./nonet rotate certificates nomad-client-0 --reload"
             })
     static final class Certificates extends ChangeCommand {
-        @Parameters(arity = "0..*", paramLabel = "NODE", description = "Names of nodes, or roles. Default: all nodes.")
+        @Parameters(
+                arity = "0..*",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = NodeWords.HELP + " Default: all nodes.")
         private List<String> words = new ArrayList<>();
 
         @Option(

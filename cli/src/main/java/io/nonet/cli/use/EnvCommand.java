@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cluster.Cluster;
 import java.io.File;
 import java.nio.file.Path;
@@ -41,7 +42,11 @@ import picocli.CommandLine.Option;
             "  eval \"$(./nonet env --unset)\""
         })
 public final class EnvCommand extends ClusterCommand {
-    @Option(names = "--node", paramLabel = "NODE", description = "Connect to the agents of this node.")
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            completionCandidates = NodeWords.Candidates.class,
+            description = "Connect to the agents of this one node: its name, or a word such as leader:consul.")
     private @Nullable String node;
 
     @Option(

@@ -3,18 +3,24 @@ package io.nonet.cli.use;
 import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
+import io.nonet.cli.command.NodeWords;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cluster.Cluster;
-import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Machine;
+import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.Service;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Components;
-import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +35,24 @@ public final class NodeCommands {
     @Command(
             name = "exec",
             header = "Run a command on a node.",
-            customSynopsis = "nonet exec [--name=NAME] NODE -- COMMAND...",
-            description = "Runs a command on a node as root. Input, output and exit code are passed through.",
+            customSynopsis = "nonet exec [--name=NAME] NODE... -- COMMAND...",
+            description = {
+                "Runs a command on a node as root. Input, output and exit code are passed through.",
+                "On several nodes it runs at the same time, without a terminal. Each gets the input, each line of output starts with its node's"
+                        + " name, and the exit code is the highest. A machine that is down counts as 1."
+            },
             footer = {
                 "  ./nonet exec consul-0 -- sh",
                 "  ./nonet exec nomad-client-0 -- docker ps --all",
+                "  ./nonet exec nomad-client -- uptime",
                 "  ./nonet exec consul-1 -- sv status /etc/service/consul"
             })
     public static final class Exec extends ClusterCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NODE",
+                completionCandidates = NodeWords.Candidates.class,
+                description = NodeWords.HELP)
         private String node = "";
 
         @Parameters(
@@ -50,14 +65,46 @@ public final class NodeCommands {
 
         @Override
         public Integer call() {
-            // Fails if there is no such node or its machine is gone.
-            Machine machine = context.open(name()).machine(node);
-            // A busy droplet seems to be down, but may still run the command.
-            if (!context.isOnDigitalOcean(name()) && !machine.isUp()) {
-                terminal.say("nonet: " + node + ": its machine is down; see ./nonet status" + nameOption(name()));
-                return ExitCode.FAILED;
+            Cluster cluster = context.open(name());
+            List<String> further = furtherNodes(cluster.topology());
+            List<NodeSpec> nodes = cluster.nodes(
+                    Stream.concat(Stream.of(node), further.stream()).toArray(String[]::new));
+            List<String> program = command.subList(further.size(), command.size());
+            boolean isSeveral = nodes.size() > 1;
+            Map<String, ProcessBuilder> programs = new LinkedHashMap<>();
+            for (NodeSpec target : nodes) {
+                // Fails if its machine is gone.
+                Machine machine = cluster.machine(target);
+                // A busy droplet seems to be down, but may still run the command.
+                if (context.isOnDigitalOcean(name()) || machine.isUp()) {
+                    programs.put(
+                            target.name(),
+                            onNode(context, name(), target.name(), program, !isSeveral && Terminal.isInteractive()));
+                } else {
+                    terminal.say("nonet: " + target.name() + ": its machine is down; see ./nonet status"
+                            + nameOption(name()));
+                }
             }
-            return run(onNode(context, name(), node, command, Terminal.isInteractive()));
+            NodeProcesses running = NodeProcesses.start(programs, isSeveral);
+            if (isSeveral) {
+                running.feed(System.in);
+            }
+            int highest = running.await(terminal, (target, code) -> {
+                if (isSeveral) {
+                    terminal.say("nonet: " + target + ": exit code " + code);
+                }
+            });
+            return programs.size() < nodes.size() ? Math.max(highest, ExitCode.FAILED) : highest;
+        }
+
+        /** The words for nodes between the first and {@code --}, which the parser takes for the start of the command. */
+        private List<String> furtherNodes(Topology topology) {
+            List<String> typed = typedArguments();
+            int afterDashes = typed.size() - typed.indexOf("--") - 1;
+            return command.stream()
+                    .limit(afterDashes == 0 ? 0 : Math.max(0, command.size() - afterDashes))
+                    .takeWhile(word -> NodeWords.isForNodes(word, topology))
+                    .toList();
         }
     }
 
@@ -65,9 +112,10 @@ public final class NodeCommands {
             name = "logs",
             header = "Show the logs of a node.",
             description = "Shows the logs of one service of a node, or of all. With several services each line starts"
-                    + " with the service's name.",
+                    + " with the service's name, and with several nodes with the node's.",
             footer = {
                 "  ./nonet logs consul-0",
+                "  ./nonet logs leader:consul",
                 "  ./nonet logs nomad-client-0 nomad --follow",
                 "  ./nonet logs consul-1 link --lines 20"
             })
@@ -75,16 +123,16 @@ public final class NodeCommands {
         /** The exit code of a command whose container was killed; it may be up again already. */
         private static final int KILLED = 137;
 
-        @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
-        private String node = "";
-
         @Parameters(
-                index = "1",
-                arity = "0..1",
-                paramLabel = "SERVICE",
-                description =
-                        "One of link, consul, nomad, vault, dockerd, dns and plain-api. Default: all that the node runs.")
-        private @Nullable String service;
+                arity = "1..*",
+                paramLabel = NodeWords.LABEL,
+                hideParamSyntax = true,
+                completionCandidates = NodeWords.Candidates.class,
+                description = {
+                    NodeWords.HELP,
+                    "SERVICE: link, consul, nomad, vault, dockerd, dns or plain-api. Default: the agent of the role, leader or follower; else all that the node runs."
+                })
+        private List<String> words = List.of();
 
         @Option(
                 names = {"-f", "--follow"},
@@ -103,29 +151,49 @@ public final class NodeCommands {
                 throw wrong("--lines: expected 0 or more, found " + lines);
             }
             Cluster cluster = context.open(name());
-            Machine machine = cluster.machine(node);
-            List<String> running = Components.services(cluster.topology(), machine.node());
-            List<String> wanted = running.stream()
-                    .filter(one -> service == null || one.equals(service))
-                    .toList();
-            if (wanted.isEmpty()) {
-                throw wrong("SERVICE: expected one of " + String.join(", ", running) + " on node " + node + ", found '"
-                        + service + "'");
+            NodeWords given = NodeWords.of(words, cluster.topology());
+            Map<String, Set<String>> wanted = new LinkedHashMap<>();
+            for (NamedNode node : cluster.resolve(given.nodes())) {
+                wanted.computeIfAbsent(node.name(), key -> new LinkedHashSet<>())
+                        .addAll(services(cluster.topology(), node, given.service()));
             }
             if (follow) {
+                return followAll(cluster, wanted);
+            }
+            wanted.forEach((node, services) -> {
+                for (String service : services) {
+                    String prefix =
+                            (wanted.size() == 1 ? "" : node + ": ") + (services.size() == 1 ? "" : service + ": ");
+                    log(cluster.machine(node), service).lines().forEach(line -> terminal.printRaw(prefix + line));
+                }
+            });
+            return ExitCode.OK;
+        }
+
+        private List<String> services(Topology topology, NamedNode node, @Nullable String service) {
+            List<String> running = Components.services(topology, node.node());
+            if (service == null) {
+                return node.role().isPresent() ? List.of(node.agent().label()) : running;
+            }
+            if (!running.contains(service)) {
+                throw wrong("SERVICE: expected one of " + String.join(", ", running) + " on node " + node.name()
+                        + ", found '" + service + "'");
+            }
+            return List.of(service);
+        }
+
+        private int followAll(Cluster cluster, Map<String, Set<String>> wanted) {
+            Map<String, ProcessBuilder> programs = new LinkedHashMap<>();
+            wanted.forEach((node, services) -> {
                 // The input stays empty and open until this process ends; then the script ends, too.
-                List<String> script = List.of("sh", "-c", follow(wanted, lines));
-                int exitCode = run(onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
-                if (exitCode == KILLED || (exitCode != ExitCode.OK && !machine.isUp())) {
+                List<String> script = List.of("sh", "-c", follow(List.copyOf(services), lines));
+                programs.put(node, onNode(context, name(), node, script, false).redirectInput(Redirect.PIPE));
+            });
+            return NodeProcesses.start(programs, wanted.size() > 1).await(terminal, (node, code) -> {
+                if (code == KILLED || !cluster.machine(node).isUp()) {
                     terminal.say("nonet: " + node + ": its machine went down, so its logs end here");
                 }
-                return exitCode;
-            }
-            for (String one : wanted) {
-                String prefix = wanted.size() == 1 ? "" : one + ": ";
-                log(machine, one).lines().forEach(line -> terminal.printRaw(prefix + line));
-            }
-            return ExitCode.OK;
+            });
         }
 
         /** The log of a helper, such as the resolver, can be read only while its machine is up. */
@@ -176,22 +244,5 @@ public final class NodeCommands {
         program.command().addAll(List.of("docker", "exec", "--interactive", "--tty=" + terminal, container));
         program.command().addAll(command);
         return program;
-    }
-
-    /** Runs a process until it ends; returns its exit code. */
-    private static int run(ProcessBuilder builder) {
-        String program = builder.command().get(0);
-        try {
-            return builder.start().waitFor();
-        } catch (IOException e) {
-            String debian = program.equals("ssh") ? "openssh-client" : "docker.io";
-            throw new EnvironmentUnusableException(
-                    "Cannot run the " + program + " command: " + e.getMessage(),
-                    "Install it (Debian: apt-get install " + debian + "), and make sure that it is on PATH.",
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for " + program, e);
-        }
     }
 }

@@ -119,7 +119,7 @@ public record TargetAgents(Optional<Machine> consul, Optional<Machine> nomad, Op
                     Optional.of(server(cluster, cluster.nomadSystem())),
                     vault);
         }
-        Machine machine = cluster.machine(node);
+        Machine machine = cluster.machine(cluster.node(node));
         return new TargetAgents(
                 Optional.of(machine).filter(found -> found.node().runs(Agent.CONSUL)),
                 Optional.of(machine).filter(found -> found.node().runs(Agent.NOMAD)),

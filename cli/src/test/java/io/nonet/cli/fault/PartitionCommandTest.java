@@ -7,10 +7,17 @@ import org.junit.jupiter.api.Test;
 
 class PartitionCommandTest {
     @Test
+    void aRoleInALinkStandsForEachOtherNode() {
+        assertThat(PartitionCommand.withNodeNames(
+                        List.of("a>all"), word -> word.equals("all") ? List.of("a", "b", "c") : List.of(word)))
+                .containsExactly("a>b", "a>c");
+    }
+
+    @Test
     void linksAcceptTheSameWordsAsNodes() {
         assertThat(PartitionCommand.withNodeNames(
                         List.of("leader:consul>consul-0", "host>leader:consul"),
-                        word -> word.equals("leader:consul") ? "consul-2" : word))
+                        word -> List.of(word.equals("leader:consul") ? "consul-2" : word)))
                 .containsExactly("consul-2>consul-0", "host>consul-2");
     }
 }

@@ -9,17 +9,17 @@ import io.nonet.chaos.DiskFault.Failure;
 import io.nonet.chaos.OpenFilesFault;
 import io.nonet.cli.fault.ServiceCommands.Disk;
 import io.nonet.cli.fault.ServiceCommands.Starve;
+import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.Service;
 import io.nonet.topology.Agent;
-import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class ServiceCommandsTest {
-    private static final NodeSpec SERVER = Topology.nineNodes().node("consul-0");
-    private static final NodeSpec CLIENT = Topology.nineNodes().node("nomad-client-0");
+    private static final NamedNode SERVER = new NamedNode(Topology.nineNodes().node("consul-0"));
+    private static final NamedNode CLIENT = new NamedNode(Topology.nineNodes().node("nomad-client-0"));
 
     @Test
     void defaultServiceIsNomadWhereItRuns() {
@@ -35,15 +35,15 @@ class ServiceCommandsTest {
 
     @Test
     void diskFailsAsTheOptionSays() {
-        assertThat(parsed(new Disk(), "consul-0", "--full").fault(SERVER))
+        assertThat(parsed(new Disk(), "consul-0", "--full").fault(SERVER, null))
                 .isEqualTo(new DiskFault("consul-0", Service.CONSUL, Failure.FULL));
-        assertThat(parsed(new Disk(), "consul-0", "--stall").fault(SERVER))
+        assertThat(parsed(new Disk(), "consul-0", "--stall").fault(SERVER, null))
                 .isEqualTo(new DiskFault("consul-0", Service.CONSUL, Failure.STALL));
     }
 
     @Test
     void notFullDoesNotMeanStall() {
-        assertThatThrownBy(() -> parsed(new Disk(), "consul-0", "--full=false").fault(SERVER))
+        assertThatThrownBy(() -> parsed(new Disk(), "consul-0", "--full=false").fault(SERVER, null))
                 .isInstanceOf(CommandLine.ParameterException.class)
                 .hasMessage("expected one of --full and --stall");
     }
@@ -51,7 +51,7 @@ class ServiceCommandsTest {
     @Test
     void starveTakesNothingAwayIfItsOptionIsFalse() {
         for (String option : List.of("--cpu=false", "--files=false")) {
-            assertThatThrownBy(() -> parsed(new Starve(), "consul-0", option).fault(SERVER))
+            assertThatThrownBy(() -> parsed(new Starve(), "consul-0", option).fault(SERVER, null))
                     .isInstanceOf(CommandLine.ParameterException.class)
                     .hasMessage("expected one of --cpu and --files");
         }
@@ -59,17 +59,17 @@ class ServiceCommandsTest {
 
     @Test
     void starveTakesAwayWhatTheOptionSays() {
-        assertThat(parsed(new Starve(), "nomad-client-0", "--cpu").fault(CLIENT))
+        assertThat(parsed(new Starve(), "nomad-client-0", "--cpu").fault(CLIENT, null))
                 .isEqualTo(new CpuStarvationFault("nomad-client-0", Agent.NOMAD));
-        assertThat(parsed(new Starve(), "nomad-client-0", "--files").fault(CLIENT))
+        assertThat(parsed(new Starve(), "nomad-client-0", "--files").fault(CLIENT, null))
                 .isEqualTo(new OpenFilesFault("nomad-client-0", Agent.NOMAD));
     }
 
     @Test
     void starveAffectsConsulIfChosenOrWithoutNomad() {
-        assertThat(parsed(new Starve(), "nomad-client-0", "consul", "--cpu").fault(CLIENT))
+        assertThat(parsed(new Starve(), "nomad-client-0", "consul", "--cpu").fault(CLIENT, "consul"))
                 .isEqualTo(new CpuStarvationFault("nomad-client-0", Agent.CONSUL));
-        assertThat(parsed(new Starve(), "consul-0", "--cpu").fault(SERVER))
+        assertThat(parsed(new Starve(), "consul-0", "--cpu").fault(SERVER, null))
                 .isEqualTo(new CpuStarvationFault("consul-0", Agent.CONSUL));
     }
 
