@@ -61,11 +61,11 @@
 @if(!run.faults().isEmpty())<div><dt>Faults</dt><dd>${run.allFaults()}</dd></div>@endif
 @if(run.requests().total().total() > 0)<div><dt>Requests</dt><dd>${run.requests().total().total()}</dd></div>@endif
 </dl>
-<p class="repeat"><span class="label">Run it again:</span> <bdi><code id="command">${run.started().command()}</code></bdi> <button type="button" id="copy" hidden>Copy</button></p>
+<p class="repeat"><span class="label">${run.ending().byHand() ? "Launched with:" : "Run it again:"}</span> <bdi><code id="command">${run.started().command()}</code></bdi> <button type="button" id="copy" hidden>Copy</button></p>
 </header>
 <nav aria-label="Sections">
 @if(!failures.isEmpty())<a href="#failures">Failures</a>@endif
-<a href="#timeline">Timeline</a> <a href="#clients">Clients</a> <a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
+<a href="#timeline">Timeline</a> <a href="#clients">Clients</a> @if(!run.commands().isEmpty())<a href="#commands">Commands</a> @endif<a href="#proved">Checks</a> @if(!run.measurements().isEmpty())<a href="#budgets">Figures</a>@endif @if(!run.histories().isEmpty())<a href="#histories">Histories</a> @endif<a href="#seen">Events</a> <a href="#made-of">Environment</a>
 </nav>
 <main>
 @if(!run.tried().isEmpty())
@@ -147,6 +147,21 @@
 @endif
 @endif
 </section>
+@if(!run.commands().isEmpty())
+<section id="commands" aria-labelledby="h-commands">
+<h2 id="h-commands">Commands</h2>
+<div class="scroll"><table>
+<thead><tr><th scope="col" class="n">Time</th><th scope="col">Command</th><th scope="col" class="n">Took</th><th scope="col">Result</th></tr></thead>
+<tbody>
+@for(var command : Page.rows(run.commands()))
+<tr class="${command.failed() ? "broken" : "kept"}"><td class="n">${Words.at(command.fromNanos())}</td><td><bdi><code>nonet ${command.line()}</code></bdi></td><td class="n">${command.exitCode().isPresent() ? Words.length(command.toNanos() - command.fromNanos()) : "–"}</td><td>${command.result()}</td></tr>
+@endfor
+</tbody></table></div>
+@if(!Page.missingRows(run.commands()).isEmpty())
+<p class="note"><code>nonet report --format md</code> lists all ${run.commands().size()} commands.</p>
+@endif
+</section>
+@endif
 <section id="proved" aria-labelledby="h-proved">
 <h2 id="h-proved">Checks that held</h2>
 @if(run.passedChecks().isEmpty())
@@ -270,7 +285,7 @@
 <output id="shown" aria-live="polite"></output>
 </div>
 @if(run.leftOut().entries() > 0)
-<p class="note">This page shows ${run.entries().size()} of ${run.entries().size() + run.leftOut().entries()} events, those near failures first. All are in run.json beside it.</p>
+<p class="note">This page shows ${run.entries().size()} of ${run.entries().size() + run.leftOut().entries()} events, ${run.ending().byHand() ? "without the log lines that repeat. All are in commands/ and nodes/" : "those near failures first. All are in run.json"} beside it.</p>
 @endif
 <div class="scroll"><table class="log">
 <thead><tr><th scope="col">Time</th><th scope="col">Kind</th><th scope="col">Where</th><th scope="col">What</th></tr></thead>

@@ -26,6 +26,7 @@ import io.nonet.cli.operate.CopyCommand;
 import io.nonet.cli.operate.NodeCommand;
 import io.nonet.cli.operate.RotateCommand;
 import io.nonet.cli.operate.SnapshotCommand;
+import io.nonet.cli.record.CommandRecorder;
 import io.nonet.cli.test.BugCommand;
 import io.nonet.cli.test.JudgeCommand;
 import io.nonet.cli.test.ReportCommand;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -175,11 +177,22 @@ public final class Main implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** Runs a command, and records it if it works on a kept cluster. */
     int run(String... arguments) {
+        CommandRecorder recorder = new CommandRecorder(context, List.of(arguments));
+        int code = execute(
+                arguments,
+                command -> context.onConnect((found, cluster) ->
+                        recorder.connected(found, cluster, command.chosen().inputs())));
+        recorder.ended(code);
+        return code;
+    }
+
+    private int execute(String[] arguments, Function<CliCommand, CliContext> contextOf) {
         int code;
         try {
             code = arguments.length > 0 && COMMANDS.containsKey(arguments[0])
-                    ? parserOf(arguments[0]).execute(Arrays.copyOfRange(arguments, 1, arguments.length))
+                    ? parserOf(arguments[0], contextOf).execute(Arrays.copyOfRange(arguments, 1, arguments.length))
                     : parserOfAll().execute(arguments);
         } catch (Throwable e) {
             code = errors.report(e);
@@ -187,14 +200,19 @@ public final class Main implements Callable<Integer> {
         return context.terminal().outputLost() ? errors.outputLost(code) : code;
     }
 
+    /** What it does is recorded as a part of the command that runs it. */
     private static int runAnother(CliContext context, List<String> arguments) {
-        return new Main(context, false).run(arguments.toArray(String[]::new));
+        return new Main(context, false).execute(arguments.toArray(String[]::new), command -> context);
     }
 
     /** The parser of one command. To start fast: reading the annotations of all commands takes a good part of a second. */
     CommandLine parserOf(String name) {
+        return parserOf(name, command -> context);
+    }
+
+    private CommandLine parserOf(String name, Function<CliCommand, CliContext> contextOf) {
         CliCommand command = requireNonNull(COMMANDS.get(name), name).get();
-        return configure(command.toCommandLine(context).setCommandName("nonet " + name));
+        return configure(command.toCommandLine(contextOf.apply(command)).setCommandName("nonet " + name));
     }
 
     /** The parser of all commands, for help, completion, and suggestions after a typing error. */

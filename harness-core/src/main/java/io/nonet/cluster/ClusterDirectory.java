@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The local folder of a cluster, {@code .nonet/<cluster>/}, with its certificates, keys, tokens and state.
@@ -114,6 +115,16 @@ public record ClusterDirectory(Path path) {
             }
         }
         return secrets;
+    }
+
+    /** The secrets of all tokens, and the gossip keys, to keep them out of what is saved. */
+    public List<String> secrets() {
+        Stream<Path> tokens = Stream.of(requireNonNullElse(tokens().toFile().list(), new String[0]))
+                .map(this::token);
+        return Stream.concat(tokens, Stream.of(Agent.values()).map(this::gossipKey))
+                .flatMap(file -> readIfPresent(file).stream())
+                .map(String::strip)
+                .toList();
     }
 
     private void deleteTokens() throws IOException {

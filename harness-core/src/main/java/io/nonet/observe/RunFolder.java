@@ -18,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +75,11 @@ public final class RunFolder {
             throw new RunFileException(
                     runs.resolve(stem), "can't create the folder of the run: " + FileErrors.reason(e), e);
         }
+    }
+
+    /** The folder of a run that exists. */
+    public static RunFolder of(Path folder) {
+        return new RunFolder(folder.toAbsolutePath().normalize());
     }
 
     private static void keepOutOfGit(Path runs) throws IOException {
@@ -233,9 +239,8 @@ public final class RunFolder {
      */
     static void setLatest(Path runs, Path folder, LinkCreator links) throws IOException {
         Path name = folder.getFileName();
-        // Unique like the folder's name, so that simultaneous runs do not use the same temporary file.
-        Path temporary = runs.resolve("." + LATEST + "-" + name);
-        Files.deleteIfExists(temporary);
+        // Unique, so that simultaneous commands do not use the same temporary file.
+        Path temporary = runs.resolve("." + LATEST + "-" + UUID.randomUUID());
         try {
             links.create(temporary, name);
         } catch (UnsupportedOperationException | FileSystemException e) {

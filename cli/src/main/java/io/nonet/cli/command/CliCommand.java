@@ -55,6 +55,17 @@ public abstract class CliCommand implements Callable<Integer> {
     /** For a command with so many options that its help needs {@link HelpGroups}. */
     protected void arrangeHelp(CommandLine line) {}
 
+    /** What it reads on this computer, for the cluster's record: paths as typed, and {@code -} for standard input. */
+    public List<String> inputs() {
+        return List.of();
+    }
+
+    /** The subcommand that the command line names, or else this one. */
+    public final CliCommand chosen() {
+        List<CommandLine> named = spec.commandLine().getParseResult().asCommandLineList();
+        return named.get(named.size() - 1).getCommand();
+    }
+
     private void use(CliContext given) {
         context = given;
         terminal = given.terminal();

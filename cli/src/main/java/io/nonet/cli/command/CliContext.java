@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param workingDirectory absolute; holds {@code runs/} and {@code .nonet/}
  * @param engine connects to Docker once a command needs it
  * @param droplets the clusters on DigitalOcean that were launched from the working directory
+ * @param onConnect gets each cluster that is opened or attached here, before the command does
  */
 public record CliContext(
         Terminal terminal,
@@ -35,7 +37,18 @@ public record CliContext(
         Path workingDirectory,
         Map<String, String> environment,
         Supplier<DockerProvisioner> engine,
-        DropletProvisioner droplets) {
+        DropletProvisioner droplets,
+        BiConsumer<ProvisionedCluster, Cluster> onConnect) {
+    public CliContext(
+            Terminal terminal,
+            Clock clock,
+            Path workingDirectory,
+            Map<String, String> environment,
+            Supplier<DockerProvisioner> engine,
+            DropletProvisioner droplets) {
+        this(terminal, clock, workingDirectory, environment, engine, droplets, (found, cluster) -> {});
+    }
+
     public CliContext(
             Terminal terminal,
             Clock clock,
@@ -64,12 +77,18 @@ public record CliContext(
     }
 
     public CliContext with(Terminal other) {
-        return new CliContext(other, clock, workingDirectory, environment, engine, droplets);
+        return new CliContext(other, clock, workingDirectory, environment, engine, droplets, onConnect);
+    }
+
+    public CliContext onConnect(BiConsumer<ProvisionedCluster, Cluster> listener) {
+        return new CliContext(terminal, clock, workingDirectory, environment, engine, droplets, listener);
     }
 
     /** With another working directory. */
     public CliContext in(Path folder) {
-        return folder.equals(workingDirectory) ? this : new CliContext(terminal, clock, folder, environment, engine);
+        return folder.equals(workingDirectory)
+                ? this
+                : new CliContext(terminal, clock, folder, environment, engine).onConnect(onConnect);
     }
 
     /** Whether a cluster was launched on DigitalOcean from this working directory. */
@@ -111,7 +130,8 @@ public record CliContext(
      */
     public Cluster open(String cluster) {
         ClusterLauncher launcher = launcherOf(cluster);
-        return launcher.open(launcher.find(cluster), Timeline.start(clock));
+        ProvisionedCluster found = launcher.find(cluster);
+        return connected(found, launcher.open(found, Timeline.start(clock)));
     }
 
     /**
@@ -125,7 +145,8 @@ public record CliContext(
 
     /** Like {@link #attach(String)}; the cluster records to this timeline. */
     public Cluster attach(String cluster, Timeline timeline) {
-        return launcherOf(cluster).attach(findUnexpired(cluster), timeline);
+        ProvisionedCluster found = findUnexpired(cluster);
+        return connected(found, launcherOf(cluster).attach(found, timeline));
     }
 
     /**
@@ -136,9 +157,16 @@ public record CliContext(
     public Cluster openUnexpired(String cluster) {
         ProvisionedCluster found = findUnexpired(cluster);
         Timeline timeline = Timeline.start(clock);
-        return found.complete()
-                ? launcherOf(cluster).open(found, timeline)
-                : launcherOf(cluster).attach(found, timeline);
+        return connected(
+                found,
+                found.complete()
+                        ? launcherOf(cluster).open(found, timeline)
+                        : launcherOf(cluster).attach(found, timeline));
+    }
+
+    private Cluster connected(ProvisionedCluster found, Cluster cluster) {
+        onConnect.accept(found, cluster);
+        return cluster;
     }
 
     private ProvisionedCluster findUnexpired(String cluster) {

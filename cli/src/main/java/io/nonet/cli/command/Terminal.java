@@ -97,6 +97,15 @@ public final class Terminal {
         return new FileInputStream(FileDescriptor.in);
     }
 
+    /** Whether standard input has something to read by now. */
+    public static boolean hasInput() {
+        try {
+            return !isTerminal(INPUT) && input().available() > 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Whether standard input and standard output are both terminals, so that the user can answer questions. */
     public static boolean isInteractive() {
         return isTerminal(INPUT) && isTerminal(OUTPUT);

@@ -15,10 +15,12 @@ import io.nonet.chaos.link.Effect;
 import io.nonet.chaos.link.Partition;
 import io.nonet.chaos.link.ServiceCatalog;
 import io.nonet.chaos.link.TaskOrder;
+import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.fault.FaultsCommand;
 import io.nonet.cli.fault.FaultyCluster;
 import io.nonet.cli.fault.ServiceCommands;
+import io.nonet.cli.record.CommandRecorder;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.Allocation;
@@ -30,6 +32,7 @@ import io.nonet.topology.TopologyException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -101,13 +104,22 @@ final class DashboardCluster implements AutoCloseable {
         return json;
     }
 
-    private static ServiceFault ofCalls(JsonNode request, Effect effect) {
-        return new ServiceFault(
-                request.path("from").asText(TaskOrder.ANYONE),
-                TaskOrder.SERVICE + request.path("service").asText(),
-                effect,
-                true,
-                request.path("spareChecks").asBoolean());
+    private static String caller(JsonNode request) {
+        return request.path("from").asText(TaskOrder.ANYONE);
+    }
+
+    private static String called(JsonNode request) {
+        return TaskOrder.SERVICE + request.path("service").asText();
+    }
+
+    private void injectIntoCalls(JsonNode request, Effect effect, String... command) {
+        boolean sparesChecks = request.path("spareChecks").asBoolean();
+        List<String> words = new ArrayList<>(List.of(command));
+        words.add("--one-way");
+        if (sparesChecks) {
+            words.add("--spare-checks");
+        }
+        inject(words, new ServiceFault(caller(request), called(request), effect, true, sparesChecks));
     }
 
     private ObjectNode faults() {
@@ -203,22 +215,41 @@ final class DashboardCluster implements AutoCloseable {
         Supplier<NodeSpec> node =
                 () -> cluster.cluster().node(request.path("node").asText());
         String service = request.path("service").asText();
+        String name = request.path("node").asText();
+        String from = caller(request);
+        String to = called(request);
         String id = request.path("id").asText();
         try {
             switch (action) {
                 case "isolate" ->
-                    inject(NetworkFault.drop(Partition.isolate(
-                            cluster.cluster().topology(), node.get().name())));
-                case "pause" -> inject(ServiceCommands.pause(new NamedNode(node.get()), service));
-                case "kill" -> inject(ServiceCommands.kill(new NamedNode(node.get()), service));
-                case "power-off" -> inject(new MachineFault(node.get().name()));
-                case "cut-service" -> inject(ofCalls(request, new Effect.Drop()));
+                    inject(
+                            List.of("partition", "--isolate", name),
+                            NetworkFault.drop(Partition.isolate(
+                                    cluster.cluster().topology(), node.get().name())));
+                case "pause" ->
+                    inject(List.of("pause", name, service), ServiceCommands.pause(new NamedNode(node.get()), service));
+                case "kill" ->
+                    inject(List.of("kill", name, service), ServiceCommands.kill(new NamedNode(node.get()), service));
+                case "power-off" ->
+                    inject(
+                            List.of("kill", name, "machine"),
+                            new MachineFault(node.get().name()));
+                case "cut-service" -> injectIntoCalls(request, new Effect.Drop(), "partition", from, "/", to);
                 case "slow-service" ->
-                    inject(ofCalls(request, new Effect.Latency(Duration.ofMillis(300), Duration.ZERO)));
-                case "lossy-service" -> inject(ofCalls(request, new Effect.Loss(30)));
-                case "heal" -> queue("heal " + id, () -> heal(id));
+                    injectIntoCalls(
+                            request,
+                            new Effect.Latency(Duration.ofMillis(300), Duration.ZERO),
+                            "slow",
+                            from,
+                            to,
+                            "--latency",
+                            "300ms");
+                case "lossy-service" ->
+                    injectIntoCalls(request, new Effect.Loss(30), "loss", from, to, "--percent", "30");
+                case "heal" -> queue(List.of("heal", id), "heal " + id, () -> heal(id));
                 case "heal-all" ->
                     queue(
+                            List.of("heal"),
                             "heal everything",
                             () -> "healed: "
                                     + HumanText.count(cluster.chaos().healAll().faults(), "fault"));
@@ -234,8 +265,8 @@ final class DashboardCluster implements AutoCloseable {
         }
     }
 
-    private void inject(Fault fault) {
-        queue(fault.description(), () -> {
+    private void inject(List<String> command, Fault fault) {
+        queue(command, fault.description(), () -> {
             Injection injection = cluster.chaos().inject(fault);
             addMessage(injection.id() + " " + fault.kind() + ": injected");
             return injection.id() + " confirmed: " + injection.awaitEffect();
@@ -252,13 +283,18 @@ final class DashboardCluster implements AutoCloseable {
                 .orElse("there is no active fault " + id);
     }
 
-    /** Runs an action after those that wait; the page shows its result or its failure. */
-    private void queue(String description, Supplier<String> action) {
+    /** Runs an action after those that wait; the page shows its result or its failure. It is recorded as the command that does the same. */
+    private void queue(List<String> command, String description, Supplier<String> action) {
         pending.add(description);
         worker.execute(() -> {
+            CommandRecorder recorder = new CommandRecorder(cluster.context(), command);
+            String name = cluster.cluster().name();
             try {
+                recorder.connected(cluster.context().launcherOf(name).find(name), cluster.cluster(), List.of());
                 addMessage(action.get());
+                recorder.ended(ExitCode.OK);
             } catch (RuntimeException e) {
+                recorder.ended(ExitCode.of(e));
                 addMessage(description + ": " + e.getMessage());
             } finally {
                 pending.remove(description);

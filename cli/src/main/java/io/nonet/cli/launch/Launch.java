@@ -3,6 +3,7 @@ package io.nonet.cli.launch;
 import io.nonet.chaos.workload.RepeatedWork;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.command.SecretMask;
 import io.nonet.cli.command.Terminal;
 import io.nonet.cli.use.ClusterStatus;
 import io.nonet.cluster.Cluster;
@@ -12,6 +13,7 @@ import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.Evidence;
 import io.nonet.cluster.Keep;
 import io.nonet.cluster.LaunchFailure;
+import io.nonet.cluster.LaunchedTopology;
 import io.nonet.cluster.Lease;
 import io.nonet.cluster.Machine;
 import io.nonet.cluster.Place;
@@ -27,6 +29,7 @@ import io.nonet.pipeline.internal.host.InterruptHandler;
 import io.nonet.topology.Addresses;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import io.nonet.topology.config.MachineFile;
 import java.time.Duration;
 import java.time.Instant;
@@ -263,12 +266,23 @@ public record Launch(
                 try {
                     Addresses addresses = provisioner.reserve(topology, lease);
                     reserved = true;
+                    if (lease.detached()) {
+                        saveTopology(addresses);
+                    }
                     return addresses;
                 } catch (RuntimeException e) {
                     leftovers = String.valueOf(e.getMessage());
                     throw e;
                 }
             });
+        }
+
+        private void saveTopology(Addresses addresses) {
+            try {
+                LaunchedTopology.write(record.folder(), topology, addresses, SecretMask::text);
+            } catch (RunFileException | TopologyException e) {
+                context.terminal().say("nonet: warning: the cluster's record lacks its topology: " + e.getMessage());
+            }
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.nonet.cli.command.CliCommand.ClusterCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.HumanText;
+import io.nonet.cli.record.ClusterRuns;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.ClusterLauncher;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -44,7 +45,7 @@ public final class RemovalCommands {
             header = "Remove a cluster.",
             description = {
                 "Removes a cluster and everything that belongs to it, even if only parts of it exist:"
-                        + " containers, volumes, network, control groups and certificates. Safe to repeat.",
+                        + " containers, volumes, network, control groups and certificates. It first saves the agents' logs for the cluster's report. Safe to repeat.",
                 "On DigitalOcean it removes a run's droplets, VPC, firewall, key and tags, even after an"
                         + " interrupted launch or removal, from any computer that has the token. A cluster that was"
                         + " launched from this folder does not need --on."
@@ -76,6 +77,7 @@ public final class RemovalCommands {
             DockerProvisioner provisioner = context.engine().get();
             ClusterLauncher launcher = context.launcher(provisioner);
             Optional<ProvisionedCluster> found = provisioner.find(name);
+            ClusterRuns.connect(context, provisioner, name);
             int resources = provisioner.destroy(name);
             ClusterDirectory directory = found.map(launcher::directory)
                     .orElseGet(() -> ClusterDirectory.of(context.workingDirectory(), name));
@@ -98,6 +100,7 @@ public final class RemovalCommands {
 
         private void removeFromCloud(String name) {
             if (run == null) {
+                ClusterRuns.connect(context, context.droplets(), name);
                 new CloudRemoval(context).down(name);
                 return;
             }
@@ -107,6 +110,9 @@ public final class RemovalCommands {
             if (isGiven("--name") && !id.cluster().equals(name)) {
                 throw wrong("--run, --name: run " + id + " belongs to cluster " + id.cluster() + ", not to " + name
                         + "; nothing was removed");
+            }
+            if (context.droplets().run(id.cluster()).equals(Optional.of(id))) {
+                ClusterRuns.connect(context, context.droplets(), id.cluster());
             }
             new CloudRemoval(context).down(id);
         }

@@ -62,6 +62,11 @@ public final class ConfigureCommand extends ChangeCommand {
         text = InputFile.text(Path.of(fileName()));
     }
 
+    @Override
+    public List<String> inputs() {
+        return List.of(fileName());
+    }
+
     private String fileName() {
         return words.get(words.size() - 1);
     }

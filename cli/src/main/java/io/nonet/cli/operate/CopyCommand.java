@@ -45,6 +45,11 @@ public final class CopyCommand extends ClusterCommand {
     private String to = "";
 
     @Override
+    public List<String> inputs() {
+        return ON_NODE.matcher(to).matches() ? List.of(from) : List.of();
+    }
+
+    @Override
     public Integer call() {
         boolean uploads = ON_NODE.matcher(to).matches();
         Matcher remote = ON_NODE.matcher(uploads ? to : from);

@@ -92,6 +92,13 @@ public final class SnapshotCommand extends CliCommand {
         private boolean startJobs;
 
         @Override
+        public List<String> inputs() {
+            return Stream.concat(paths.stream(), Stream.ofNullable(keystore))
+                    .map(Path::toString)
+                    .toList();
+        }
+
+        @Override
         void checkArguments() {
             if (paths.stream().anyMatch(Files::isDirectory) && (paths.size() > 1 || keystore != null)) {
                 throw wrong("expected either a folder, or files with or without --keystore");

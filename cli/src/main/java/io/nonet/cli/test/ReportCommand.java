@@ -6,6 +6,7 @@ import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.record.ClusterRuns;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFileException;
 import io.nonet.pipeline.internal.host.InputFile.WrongFileException;
@@ -74,6 +75,7 @@ public final class ReportCommand extends CliCommand {
         if (output != null && isSameFile(output, found)) {
             throw wrong("--output: expected another file than the run's own record, found " + output);
         }
+        ClusterRuns.gather(context, found);
         RunReport read = read(found, "The run", terminal);
         if (format != ReportFormat.HTML && output == null) {
             terminal.print(format.text(read).stripTrailing());

@@ -157,7 +157,9 @@ public final class LoadCommand extends ClusterCommand {
                 + " a second to " + HumanText.count(keys, agent == Agent.CONSUL ? "key" : "variable") + " below "
                 + store.prefix + " in " + agent.title() + ". Press Ctrl-C to end early.");
         ExecutorService writers = Executors.newFixedThreadPool(Math.min(AT_ONCE, MEMORY / size));
-        WriteLoad load = new WriteLoad(rate, length, number -> store.write(number % keys), cluster::nanos, writers);
+        RecordedWrites writes =
+                new RecordedWrites(cluster.now().timeline(), agent, number -> store.write(number % keys));
+        WriteLoad load = new WriteLoad(rate, length, writes, cluster::nanos, writers);
         Optional<EnvironmentUnusableException> gone = Optional.empty();
         try (RepeatedWork ticks = RepeatedWork.start(TICK, List.of(load::startDueWrites))) {
             watch(cluster, load, running);

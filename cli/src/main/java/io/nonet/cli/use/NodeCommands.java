@@ -11,6 +11,7 @@ import io.nonet.cluster.NamedNode;
 import io.nonet.cluster.Service;
 import io.nonet.digitalocean.api.ApiAccess;
 import io.nonet.docker.DockerProvisioner;
+import io.nonet.observe.Observation.CommandInput;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Components;
@@ -62,6 +63,14 @@ public final class NodeCommands {
                 description =
                         "The command and its arguments. Put -- before it, so that nonet does not take its options.")
         private List<String> command = List.of();
+
+        @Override
+        public List<String> inputs() {
+            // At a desk each command has a terminal, but few read from it.
+            boolean asks = command.get(0).matches("(.*/)?(vi|vim|nano|tee)")
+                    || command.get(command.size() - 1).matches("(.*/)?((ba|da)?sh|stdin)|-");
+            return asks || Terminal.hasInput() ? List.of(CommandInput.STANDARD_INPUT) : List.of();
+        }
 
         @Override
         public Integer call() {

@@ -17,6 +17,8 @@ import java.util.function.LongSupplier;
  * within a second of its time is not sent, so no burst follows an outage.
  */
 final class WriteLoad {
+    static final String REFUSED = "refused";
+
     private static final Duration LATEST = Duration.ofSeconds(1);
 
     /**
@@ -118,14 +120,17 @@ final class WriteLoad {
         try {
             write.accept(number);
             acknowledge(begin);
-        } catch (ClientException e) {
-            fail(
-                    e instanceof ApiException answer
-                            ? answer.isNoLeader() ? "no leader" : "status " + answer.status()
-                            : e.inOneWord());
-        } catch (MachineException | EnvironmentUnusableException e) {
-            fail("refused");
+        } catch (ClientException | MachineException | EnvironmentUnusableException e) {
+            fail(reason(e));
         }
+    }
+
+    /** Why a write has failed, in a word or two. */
+    static String reason(RuntimeException failure) {
+        if (failure instanceof ApiException answer) {
+            return answer.isNoLeader() ? "no leader" : "status " + answer.status();
+        }
+        return failure instanceof ClientException call ? call.inOneWord() : REFUSED;
     }
 
     private synchronized void acknowledge(long begin) {

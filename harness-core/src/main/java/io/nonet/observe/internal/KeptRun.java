@@ -2,15 +2,18 @@ package io.nonet.observe.internal;
 
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observations;
+import io.nonet.observe.OwnerOnly;
 import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The run of a cluster that {@code nonet up} has left running. Its {@code run.json} ends with the launch. Each later command writes a run file
@@ -19,6 +22,14 @@ import java.util.List;
  * @param folder the run's folder
  */
 public record KeptRun(Path folder) {
+    private static final int MOST_COMMANDS = 5000;
+
+    /** Of all commands, with the copies of their files. */
+    public static final int MOST_MEBIBYTES = 64;
+
+    public static final String FULL =
+            "the record has reached its limit of " + MOST_COMMANDS + " commands or " + MOST_MEBIBYTES + " MiB";
+
     public KeptRun {
         folder = folder.toAbsolutePath().normalize();
     }
@@ -26,6 +37,39 @@ public record KeptRun(Path folder) {
     /** The run to which this {@code run.json} belongs. If it is not that of a kept cluster, it has no commands. */
     public static KeptRun of(Path runFile) {
         return new KeptRun(runFile.toAbsolutePath().resolveSibling("."));
+    }
+
+    public Path runFile() {
+        return folder.resolve("run.json");
+    }
+
+    /** A run file with what Nomad's servers have told of the past, and with warnings of what could not be saved. */
+    public Path gatheredFile() {
+        return folder.resolve("gathered.json");
+    }
+
+    /** Its observations, at the times at which they happened. */
+    public List<TimedObservation<?>> gathered() {
+        return read(gatheredFile());
+    }
+
+    /** How many more bytes the commands may take; 0 if there is no room for another command. */
+    public long room() throws IOException {
+        try (Stream<Path> all = Files.walk(commandsFolder())) {
+            long used = all.mapToLong(file -> file.toFile().length()).sum();
+            return isFull() || commandFiles().size() >= MOST_COMMANDS
+                    ? 0
+                    : Math.max(0, ((long) MOST_MEBIBYTES << 20) - used);
+        }
+    }
+
+    public void markFull() throws IOException {
+        OwnerOnly.write(commandsFolder().resolve("full"), new byte[0]);
+    }
+
+    private List<File> commandFiles() {
+        File[] files = commandsFolder().toFile().listFiles((parent, name) -> name.endsWith(".json"));
+        return files == null ? List.of() : List.of(files);
     }
 
     public Path commandsFolder() {
@@ -40,8 +84,7 @@ public record KeptRun(Path folder) {
     /** The commands after the launch, in the order in which they began. Those of several shells may overlap. */
     public List<RecordedCommand> commands() {
         List<RecordedCommand> commands = new ArrayList<>();
-        File[] files = commandsFolder().toFile().listFiles((parent, name) -> name.endsWith(".json"));
-        for (File file : files == null ? new File[0] : files) {
+        for (File file : commandFiles()) {
             List<TimedObservation<?>> seen = read(file.toPath());
             if (!seen.isEmpty() && seen.get(0).observation() instanceof Observation.CommandStarted) {
                 commands.add(new RecordedCommand(folder, new Observations(seen)));

@@ -74,6 +74,7 @@ public final class Page {
             case "failed" -> "✗";
             case "incomplete" -> "✂";
             case "unsupported" -> "⊘";
+            case RunReport.Ending.RECORDED -> "●";
             case "vacuous" -> "∅";
             default -> "?";
         };

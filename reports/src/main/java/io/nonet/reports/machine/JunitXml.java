@@ -25,7 +25,7 @@ import javax.xml.stream.XMLStreamWriter;
  * Writes runs as JUnit XML, like Surefire: a {@code testsuite} for each test class, a {@code testcase} for each run.
  *
  * <p>A failed run has a {@code failure}. An inconclusive, vacuous, unsupported or incomplete run has an {@code error}, because
- * tools count {@code skipped} tests as good. Only a test that JUnit has skipped is skipped here.
+ * tools count {@code skipped} tests as good. Only a test that JUnit has skipped, and work by hand, are skipped here.
  */
 public final class JunitXml {
     /** The name of a run, {@code Class-method}. For other names, both the class and the method are the whole name. */
@@ -153,6 +153,8 @@ public final class JunitXml {
         }
         lines.add("run: " + run.started().runId());
         lines.add("run it again: " + run.started().command());
+        run.commands()
+                .forEach(command -> lines.add("at " + Words.seconds(command.fromNanos()) + " " + command.describe()));
         for (CheckResult check : run.checks()) {
             lines.add((check.passed() ? "check held: " : "check did not hold: ") + Words.name(check.last()));
         }

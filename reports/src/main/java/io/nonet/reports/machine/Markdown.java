@@ -87,7 +87,14 @@ public final class Markdown {
                         .flatMap(Placed::like)
                         .map(folder -> ", agents like " + text(folder))
                         .orElse("")
-                + ". Run it again: " + code(run.started().command()) + "\n\n");
+                + (run.ending().byHand() ? ". Launched with: " : ". Run it again: ")
+                + code(run.started().command()) + "\n\n");
+        table(
+                out,
+                "| at | command | result |\n|---:|---|---|\n",
+                run.commands().stream()
+                        .map(command -> row(Words.seconds(command.fromNanos()), text(command.line()), command.result()))
+                        .toList());
         for (Failure failure : run.failures()) {
             out.append("**" + text(failure.what()) + "** (at " + Words.seconds(failure.nanos()) + ")\n\n");
             if (!failure.why().isBlank()) {
@@ -194,6 +201,7 @@ public final class Markdown {
         return switch (run.ending().word()) {
             case "passed" -> "✅";
             case "failed" -> "❌";
+            case RunReport.Ending.RECORDED -> "📝";
             default -> "⚠️";
         };
     }

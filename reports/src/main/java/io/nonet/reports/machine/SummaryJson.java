@@ -16,6 +16,7 @@ import io.nonet.reports.model.RequestStats.Counts;
 import io.nonet.reports.model.RunReport;
 import io.nonet.reports.model.RunReport.CheckResult;
 import io.nonet.reports.model.RunReport.StepTime;
+import io.nonet.reports.model.TypedCommand;
 import java.util.List;
 
 /** Writes runs as JSON; see {@code docs/formats/summary.md} and the schema {@code summary.schema.json}. */
@@ -60,6 +61,10 @@ public final class SummaryJson {
         if (run.ending().skipped()) {
             json.put("skipped", true);
         }
+        if (run.ending().byHand()) {
+            json.put("byHand", true);
+        }
+        run.commands().forEach(command -> add(json.withArray("commands").addObject(), command));
         started.seed().ifPresent(seed -> json.put("seed", seed));
         json.put("command", started.command());
         json.set("nodes", MAPPER.valueToTree(started.nodes()));
@@ -99,6 +104,13 @@ public final class SummaryJson {
                     .put("bearsOnVerdict", bearing.stream().anyMatch(noted -> noted.id()
                             .equals(difference.id())));
         }
+    }
+
+    private static void add(ObjectNode json, TypedCommand command) {
+        json.put("line", command.line())
+                .put("atSeconds", command.fromNanos() / NANOS)
+                .put("seconds", (command.toNanos() - command.fromNanos()) / NANOS);
+        command.exitCode().ifPresent(code -> json.put("exitCode", code));
     }
 
     private static void add(ObjectNode json, CheckResult check) {

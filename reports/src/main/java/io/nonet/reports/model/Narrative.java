@@ -59,7 +59,11 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     public static Narrative of(RunReport run) {
         String outcome = outcome(run);
         List<String> story = new ArrayList<>();
-        steps(run, story);
+        if (run.commands().isEmpty()) {
+            steps(run, story);
+        } else {
+            story.add(commands(run.commands()));
+        }
         faults(run, story);
         clients(run.requests().total(), story);
         results(run, story);
@@ -126,6 +130,9 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
             return "The record of this run is incomplete. "
                     + sentence(run.ending().reason());
         }
+        if (run.ending().byHand()) {
+            return sentence(run.ending().reason());
+        }
         return switch (verdict.get()) {
             case PASSED -> whyPassed(run);
             case FAILED -> whyFailed(run);
@@ -170,6 +177,12 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
                 .findFirst()
                 .map(Narrative::sentence)
                 .orElseGet(() -> sentence(run.ending().reason()));
+    }
+
+    private static String commands(List<TypedCommand> commands) {
+        long failed = commands.stream().filter(TypedCommand::failed).count();
+        return Words.amount(commands.size(), "commands") + " after the launch"
+                + (failed > 0 ? ", of which " + failed + " failed." : ".");
     }
 
     private static void steps(RunReport run, List<String> story) {
@@ -272,8 +285,11 @@ public record Narrative(String title, boolean passed, String outcome, List<Strin
     private static void warnings(RunReport run, List<String> story) {
         run.stepTimes().stream()
                 .filter(time -> time.is(StepKind.WARNING))
-                .limit(MAX_WARNINGS)
-                .forEach(time -> story.add(sentence(time.name())));
+                .map(time -> sentence(time.name()))
+                .distinct()
+                // The last warnings of a kept cluster say what its record lacks.
+                .limit(run.ending().byHand() ? Long.MAX_VALUE : MAX_WARNINGS)
+                .forEach(story::add);
         run.differences().stream().map(Words::describe).forEach(story::add);
         List<String> help = run.stepTimes().stream()
                 .filter(Narrative::isHelp)

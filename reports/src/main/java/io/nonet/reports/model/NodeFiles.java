@@ -35,12 +35,21 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
     private static final Pattern TIME = Pattern.compile(
             "^\\s*(?:\\{.*\"time\":\")?(\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:\\d\\d))");
 
+    /** Gets the lines of logs. */
+    interface Lines {
+        /** @param source such as {@code consul-0/consul} */
+        void add(long nanos, String source, String line);
+    }
+
     /**
-     * Lists the files. If something failed, it also adds the lines of the agents' logs to the run's log.
+     * Lists the files, and passes the lines of the agents' logs to each of these readers.
      *
      * @return the files, relative to the run file
      */
-    List<String> read(RunLog log) {
+    List<String> read(List<Lines> readers) {
+        if (!Files.isDirectory(nodes)) {
+            return List.of();
+        }
         try (Stream<Path> found = Files.walk(nodes)) {
             List<String> files = found.filter(Files::isRegularFile)
                     .map(file -> FOLDER + nodes.relativize(file).toString().replace('\\', '/'))
@@ -48,8 +57,8 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
                     .limit(MAX_FILES)
                     .toList();
             for (String file : files) {
-                if (file.endsWith(LOG) && !log.failures().isEmpty()) {
-                    addLines(file, log);
+                if (file.endsWith(LOG) && !readers.isEmpty()) {
+                    addLines(file, readers);
                 }
             }
             return files;
@@ -61,7 +70,7 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
         }
     }
 
-    private void addLines(String file, RunLog log) throws IOException {
+    private void addLines(String file, List<Lines> readers) throws IOException {
         String source = file.substring(FOLDER.length(), file.length() - LOG.length());
         // Not Files.lines, which fails at bytes that are not UTF-8.
         try (BufferedReader lines = new BufferedReader(
@@ -72,7 +81,9 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
                 Optional<Long> own = nanos(line);
                 nanos = own.isPresent() ? own : nanos;
                 if (nanos.isPresent()) {
-                    log.addLogLine(nanos.get(), source, line);
+                    for (Lines reader : readers) {
+                        reader.add(nanos.get(), source, line);
+                    }
                 }
             }
         }

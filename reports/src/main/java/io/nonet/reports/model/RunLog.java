@@ -3,6 +3,9 @@ package io.nonet.reports.model;
 import io.nonet.observe.Observation;
 import io.nonet.observe.Observation.AllocationChanged;
 import io.nonet.observe.Observation.Check;
+import io.nonet.observe.Observation.CommandEnded;
+import io.nonet.observe.Observation.CommandInput;
+import io.nonet.observe.Observation.CommandStarted;
 import io.nonet.observe.Observation.DeploymentChanged;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
@@ -33,10 +36,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,6 +77,11 @@ final class RunLog {
     private static final int MARKUP_BYTES = 105;
     private static final int MAX_LOG_LINES = 20_000;
 
+    /** Times, ports and indexes, but not the number in a node's name. */
+    private static final Pattern NUMBER = Pattern.compile("(?<![a-z]-)\\d+");
+
+    private static final Pattern ROUTINE = Pattern.compile("\\[(INFO|DEBUG|TRACE)]");
+
     /** The latest log lines and requests, which can be many. Older ones are dropped, unless they are near a failure. */
     private final Deque<Entry> frequent = new ArrayDeque<>();
 
@@ -86,7 +97,29 @@ final class RunLog {
     private int failureBytes;
     private int failuresLeftOut;
 
+    /** On a kept cluster: when its launch ended, and when each command began. */
+    private final NavigableSet<Long> commandTimes = new TreeSet<>();
+
+    /** Its log lines without their numbers, each with its source and the command before it. */
+    private final Set<String> messages = new HashSet<>();
+
+    /** Goes on after the launch of a kept cluster. From then on all log lines count, though nothing has failed. */
+    void addCommands(long launchNanos, List<TypedCommand> commands) {
+        // The launch's verdict is not that of the run.
+        kept.replaceAll(entry -> entry.nanos() == launchNanos && entry.source().equals(RUN) && entry.kind() == Kind.STEP
+                ? new Entry(launchNanos, Kind.STEP, RUN, "the launch has ended")
+                : entry);
+        commandTimes.add(launchNanos);
+        for (TypedCommand command : commands) {
+            commandTimes.add(command.fromNanos());
+            add(new Entry(command.fromNanos(), Kind.STEP, "command", command.describe()));
+        }
+    }
+
     void add(long nanos, Observation seen) {
+        if (seen instanceof CommandStarted || seen instanceof CommandInput || seen instanceof CommandEnded) {
+            return;
+        }
         // Before the event, which may be kept because a failure is near.
         addFailures(nanos, seen);
         // Answered requests are only counted, by RequestStats. The results of a round say what it shows.
@@ -96,9 +129,16 @@ final class RunLog {
         }
     }
 
-    /** Adds a line of an agent's log if it is near a failure; so all observations must be added first. */
+    /** Adds a line of an agent's log if it is near a failure, or the first of its kind since a command; so these must be added first. */
     void addLogLine(long nanos, String source, String line) {
-        if (logLines < MAX_LOG_LINES && isNearFailure(nanos)) {
+        Long command = commandTimes.floor(nanos);
+        if (command != null) {
+            if (messages.size() < MAX_LOG_LINES
+                    && messages.add(command + source + NUMBER.matcher(line).replaceAll(""))) {
+                kept.add(new Entry(nanos, Kind.LOG, source, line.strip()));
+            }
+            size++;
+        } else if (logLines < MAX_LOG_LINES && isNearFailure(nanos)) {
             logLines++;
             add(new Entry(nanos, Kind.LOG, source, line));
         }
@@ -315,6 +355,17 @@ final class RunLog {
     private record Ranked(Entry entry, int rank, long distance) {}
 
     private Ranked ranked(Entry entry) {
+        Long command = commandTimes.floor(entry.nanos());
+        if (command != null) {
+            int rank =
+                    switch (entry.kind()) {
+                        case REQUEST -> 5;
+                        case LOG -> ROUTINE.matcher(entry.text()).find() ? 4 : 3;
+                        case FAILURE, FAULT -> 0;
+                        default -> 1;
+                    };
+            return new Ranked(entry, rank, entry.nanos() - command);
+        }
         long distance = distanceToFailure(entry.nanos());
         int rank = entry.kind() == Kind.FAILURE ? 0 : distance <= NEAR_NANOS ? 1 : isFrequent(entry) ? 3 : 2;
         return new Ranked(entry, rank, distance);

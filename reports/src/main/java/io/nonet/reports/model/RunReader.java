@@ -2,6 +2,7 @@ package io.nonet.reports.model;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nonet.observe.ClusterSystem;
 import io.nonet.observe.Observation.Check;
 import io.nonet.observe.Observation.Fault;
 import io.nonet.observe.Observation.HistoryJudged;
@@ -22,6 +23,7 @@ import io.nonet.observe.RunFileException;
 import io.nonet.observe.RunFileReader;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.model.Lane.Bar;
 import io.nonet.reports.model.Lane.LaneBuilder;
 import io.nonet.reports.model.Lane.LaneGroup;
@@ -31,7 +33,6 @@ import io.nonet.reports.model.RunReport.Ending;
 import io.nonet.reports.model.RunReport.Entry;
 import io.nonet.reports.model.RunReport.LeftOut;
 import io.nonet.reports.model.RunReport.StepTime;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -248,31 +249,45 @@ public final class RunReader {
         faults.put(fault.id(), faults.getOrDefault(fault.id(), begun).reached(nanos, fault));
     }
 
-    /** Puts a step into the first lane that is free at its start. */
     private void addStepBar(Bar bar) {
+        addBar(stepLanes, "steps", bar);
+    }
+
+    /** Puts a bar into the first lane that is free at its start. */
+    private static void addBar(List<LaneBuilder> lanes, String name, Bar bar) {
         int lane = 0;
-        while (lane < stepLanes.size()
+        while (lane < lanes.size()
                 && lane < MAX_STEP_LANES - 1
-                && stepLanes.get(lane).last().toNanos() > bar.fromNanos()) {
+                && lanes.get(lane).last().toNanos() > bar.fromNanos()) {
             lane++;
         }
-        if (lane == stepLanes.size()) {
-            stepLanes.add(new LaneBuilder(lane == 0 ? "steps" : "steps meanwhile"));
+        if (lane == lanes.size()) {
+            lanes.add(new LaneBuilder(lane == 0 ? name : name + " meanwhile"));
         }
-        stepLanes.get(lane).add(bar);
+        lanes.get(lane).add(bar);
     }
 
     private RunReport report(Path runFile, RunFileEnd end) {
         TimedObservation<?> beginning = requireNonNull(first);
         Path nodes = runFile.toAbsolutePath().normalize().resolveSibling(NodeFiles.FOLDER);
-        List<String> attachments = Files.isDirectory(nodes) ? new NodeFiles(nodes, beginning).read(log) : List.of();
+        NodeFiles files = new NodeFiles(nodes, beginning);
+        KeptRun kept = KeptRun.of(runFile);
+        WorkByHand work = new WorkByHand(kept, beginning, lastNanos);
+        Ending ending = Ending.of(Optional.ofNullable(finished), end, isAborted);
+        List<String> attachments;
+        if (work.isEmpty()) {
+            attachments = files.read(log.failures().isEmpty() ? List.of() : List.of(log::addLogLine));
+        } else {
+            attachments = add(work, files);
+            ending = ending.afterWorkByHand(kept.isFull());
+        }
         List<Entry> entries = log.entries();
         return new RunReport(
                 (RunStarted) beginning.observation(),
                 Optional.ofNullable(placed),
-                Ending.of(Optional.ofNullable(finished), end, isAborted),
+                ending,
                 lastNanos,
-                lanes(),
+                lanes(work.commands()),
                 List.copyOf(faults.values()),
                 List.copyOf(checks.values()),
                 measurements,
@@ -290,10 +305,23 @@ public final class RunReader {
                         historiesLeftOut,
                         log.size() - entries.size()),
                 attachments,
-                differences);
+                differences,
+                work.commands());
     }
 
-    private List<LaneGroup> lanes() {
+    /** Returns the names of the files. */
+    private List<String> add(WorkByHand work, NodeFiles files) {
+        log.addCommands(lastNanos, work.commands());
+        LoggedHistory consul = new LoggedHistory(ClusterSystem.CONSUL);
+        LoggedHistory nomad = new LoggedHistory(ClusterSystem.NOMAD);
+        List<String> names = files.read(List.of(log::addLogLine, consul::add, nomad::add));
+        work.with(List.of(consul, nomad)).forEach(this::add);
+        return names;
+    }
+
+    private List<LaneGroup> lanes(List<TypedCommand> commands) {
+        List<LaneBuilder> commandLanes = new ArrayList<>();
+        commands.forEach(command -> addBar(commandLanes, "commands", command.bar()));
         unfinishedSteps.forEach((name, starts) -> starts.forEach(
                 start -> addStepBar(new Bar(start, lastNanos, Tone.UNPROVED, name, name + ": did not end"))));
         List<LaneBuilder> stepsAndChecks = new ArrayList<>(stepLanes);
@@ -302,6 +330,7 @@ public final class RunReader {
         List<LaneBuilder> faultLanes =
                 faults.values().stream().map(FaultReport::lane).toList();
         List<LaneGroup> groups = new ArrayList<>(List.of(
+                new LaneGroup("Commands", LaneBuilder.build(commandLanes, lastNanos), 0),
                 new LaneGroup("Faults", LaneBuilder.build(faultLanes, lastNanos), faultsLeftOut.size()),
                 cluster.leadersAndMembers(lastNanos),
                 cluster.nodes(lastNanos),

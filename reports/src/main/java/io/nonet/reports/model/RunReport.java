@@ -17,6 +17,7 @@ import io.nonet.observe.Observation.StockDifference;
 import io.nonet.observe.RunFileEnd;
 import io.nonet.observe.TimedObservation;
 import io.nonet.observe.Verdict;
+import io.nonet.observe.internal.KeptRun;
 import io.nonet.reports.model.Lane.LaneGroup;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,7 @@ import java.util.Optional;
  * @param entries what happened, in the order of time; limited
  * @param attachments files beside the run file, relative to it
  * @param differences those from a stock install that bear on the verdict; {@code placed} has all
+ * @param commands those that have worked on a kept cluster, in the order in which they began
  */
 public record RunReport(
         RunStarted started,
@@ -58,9 +60,10 @@ public record RunReport(
         List<Entry> entries,
         LeftOut leftOut,
         List<String> attachments,
-        List<StockDifference> differences) {
-    private static final List<String> VERDICTS =
-            List.of("failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", "skipped");
+        List<StockDifference> differences,
+        List<TypedCommand> commands) {
+    private static final List<String> VERDICTS = List.of(
+            "failed", "incomplete", "inconclusive", "vacuous", "unsupported", "passed", Ending.RECORDED, "skipped");
 
     /** Runs that did not pass come first. */
     public static final Comparator<RunReport> WORST_FIRST =
@@ -103,6 +106,7 @@ public record RunReport(
                 entries,
                 leftOut,
                 attachments,
+                List.of(),
                 List.of());
     }
 
@@ -208,7 +212,8 @@ public record RunReport(
                 List.of(),
                 leftOut,
                 attachments,
-                differences);
+                differences,
+                commands);
     }
 
     /**
@@ -252,6 +257,7 @@ public record RunReport(
      * @param statesVerdict whether the reason says what the verdict means
      * @param lastLine the number of the run file's last line, counted from 1
      * @param cutOff whether the last line is incomplete
+     * @param byHand whether it is the record of a kept cluster, which has no verdict; formats that need one show it as a skipped test
      */
     public record Ending(
             Optional<Verdict> verdict,
@@ -259,7 +265,11 @@ public record RunReport(
             boolean statesVerdict,
             int lastLine,
             boolean cutOff,
-            boolean skipped) {
+            boolean skipped,
+            boolean byHand) {
+        /** The {@link #word} for work by hand. */
+        public static final String RECORDED = "recorded";
+
         private static final int MAX_REASON = 2000;
 
         public Ending {
@@ -269,6 +279,26 @@ public record RunReport(
         /** Of a run that JUnit did not count as skipped. */
         public Ending(Optional<Verdict> verdict, String reason, boolean statesVerdict, int lastLine, boolean cutOff) {
             this(verdict, reason, statesVerdict, lastLine, cutOff, false);
+        }
+
+        /** Of a test. */
+        public Ending(
+                Optional<Verdict> verdict,
+                String reason,
+                boolean statesVerdict,
+                int lastLine,
+                boolean cutOff,
+                boolean skipped) {
+            this(verdict, reason, statesVerdict, lastLine, cutOff, skipped, false);
+        }
+
+        /** A launch that did not pass keeps its ending. */
+        Ending afterWorkByHand(boolean isFull) {
+            String why =
+                    "work by hand has no verdict" + (isFull ? ". Later commands are missing: " + KeptRun.FULL : "");
+            return verdict.equals(Optional.of(Verdict.PASSED))
+                    ? new Ending(Optional.of(Verdict.INCONCLUSIVE), why, true, lastLine, cutOff, true, true)
+                    : this;
         }
 
         static Ending of(Optional<RunFinished> finished, RunFileEnd end, boolean isAborted) {
@@ -293,7 +323,7 @@ public record RunReport(
         }
 
         public String word() {
-            return skipped ? "skipped" : verdictWord();
+            return byHand ? RECORDED : skipped ? "skipped" : verdictWord();
         }
 
         /** For the formats with a fixed set of verdicts, in which a skipped test is inconclusive. */

@@ -1,0 +1,157 @@
+package io.nonet.reports.model;
+
+import io.nonet.observe.ClusterSystem;
+import io.nonet.observe.FaultStage;
+import io.nonet.observe.Observation;
+import io.nonet.observe.Observation.Fault;
+import io.nonet.observe.Observation.LeaderChanged;
+import io.nonet.observe.Observation.MembersChanged;
+import io.nonet.observe.Observation.NodeState;
+import io.nonet.observe.Observation.State;
+import io.nonet.observe.Observation.Step;
+import io.nonet.observe.TimedObservation;
+import io.nonet.observe.internal.LoggedEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * Derives the leaders, the members and the agents' starts and stops of Consul or Nomad from the agents' logs. The members are those that
+ * the leader sees; without a leader, those of the server that saw the last change.
+ */
+final class LoggedHistory {
+    private static final Pattern TERM = Pattern.compile(" term=(\\d{1,18})");
+    private static final Pattern MEMBER = Pattern.compile("EventMember(Join|Failed|Leave|Reap)[^:]*: ([^\\s.]+)");
+    private static final Set<String> DEADLY_FAULTS = Set.of("kill", "stop", "machine-down", FaultReport.RESTART);
+
+    /** A leader that lives logs that it misses a follower, at most this long before that follower misses it. */
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private record Line(long nanos, String node, LoggedEvent event, String text) {}
+
+    private final ClusterSystem system;
+    private final List<Line> lines = new ArrayList<>();
+
+    /** All lines of Raft, by server and time. */
+    private final Map<String, NavigableMap<Long, String>> raft = new HashMap<>();
+
+    private final Map<String, Map<String, String>> views = new HashMap<>();
+    private final Map<String, Long> terms = new HashMap<>();
+    private Optional<String> leader = Optional.empty();
+    private Map<String, String> members = Map.of();
+
+    LoggedHistory(ClusterSystem system) {
+        this.system = system;
+    }
+
+    /** @param source such as {@code consul-0/consul}; the lines of other services are passed over */
+    void add(long nanos, String source, String text) {
+        if (!source.endsWith("/" + Words.of(system)) || text.contains("serf.wan")) {
+            return;
+        }
+        String node = source.substring(0, source.indexOf('/'));
+        if (text.contains(".raft: ")) {
+            raft.computeIfAbsent(node, server -> new TreeMap<>()).putIfAbsent(nanos, text);
+        }
+        LoggedEvent.of(text).ifPresent(event -> lines.add(new Line(nanos, node, event, text)));
+    }
+
+    /** Passes on the members at {@code fromNanos}, and each later change with its time. Call it once. */
+    void replay(List<TimedObservation<Fault>> faults, long fromNanos, BiConsumer<Long, Observation> changes) {
+        if (!raft.isEmpty() && lines.stream().noneMatch(line -> line.event() == LoggedEvent.ELECTED)) {
+            changes.accept(
+                    fromNanos,
+                    Step.warning(
+                            "the logs of " + Words.of(system)
+                                    + " have no election, so its leaders and members after the launch are unknown; they need the log level INFO"));
+            return;
+        }
+        faults.forEach(this::add);
+        lines.sort(Comparator.comparingLong(Line::nanos));
+        lines.stream().filter(line -> line.nanos() <= fromNanos).forEach(this::apply);
+        if (!members.isEmpty()) {
+            changes.accept(fromNanos, new MembersChanged(system, members, Optional.empty()));
+        }
+        lines.stream().filter(line -> line.nanos() > fromNanos).forEach(line -> apply(line)
+                .forEach(change -> changes.accept(line.nanos(), change)));
+    }
+
+    /** An agent that is killed cannot log that it no longer leads. */
+    private void add(TimedObservation<Fault> seen) {
+        Fault fault = seen.observation();
+        if (fault.stage() == FaultStage.INJECTED && DEADLY_FAULTS.contains(fault.kind())) {
+            fault.affected()
+                    .filter(affected ->
+                            affected.service().map(Words.of(system)::equals).orElse(true))
+                    .flatMap(Fault.Affected::node)
+                    .ifPresent(node -> lines.add(new Line(seen.nanos(), node, LoggedEvent.FOLLOWS, "")));
+        }
+    }
+
+    private List<Observation> apply(Line line) {
+        List<Observation> changes = new ArrayList<>();
+        Optional<String> before = leader;
+        String node = line.node();
+        Map<String, String> view = views.computeIfAbsent(node, any -> new HashMap<>());
+        switch (line.event()) {
+            case RAFT_STARTED -> {
+                view.clear();
+                changes.add(state(node, State.UP));
+            }
+            case STARTED -> changes.add(state(node, State.UP));
+            case STOPPED -> {
+                leader = leader.filter(name -> !name.equals(node));
+                changes.add(state(node, State.DOWN));
+            }
+            case CANDIDATE ->
+                TERM.matcher(line.text()).results().forEach(term -> terms.put(node, Long.valueOf(term.group(1))));
+            case ELECTED -> leader = Optional.of(node);
+            case FOLLOWS -> leader = leader.filter(name -> !name.equals(node));
+            case MISSES_LEADER -> leader = leader.filter(name -> stillLeads(name, line.nanos()));
+            case MEMBER ->
+                MEMBER.matcher(line.text()).results().forEach(member -> update(view, member.group(2), member.group(1)));
+        }
+        if (!leader.equals(before)) {
+            changes.add(new LeaderChanged(system, leader, leader.map(terms::get), Optional.empty()));
+        }
+        boolean counts = leader.map(node::equals).orElse(line.event() == LoggedEvent.MEMBER && raft.containsKey(node));
+        if (counts && !view.isEmpty() && !view.equals(members)) {
+            members = Map.copyOf(view);
+            changes.add(new MembersChanged(system, members, Optional.empty()));
+        }
+        return changes;
+    }
+
+    /** A follower that is cut off misses the leader, too. But then the leader's log tells of it, while that of a dead one is silent. */
+    private boolean stillLeads(String node, long nanos) {
+        NavigableMap<Long, String> log = raft.getOrDefault(node, new TreeMap<>());
+        Map.Entry<Long, String> next = log.higherEntry(nanos);
+        if (next == null) {
+            return log.tailMap(nanos - NOTICE_NANOS).values().stream()
+                    .anyMatch(text -> text.contains("raft: failed to"));
+        }
+        return LoggedEvent.of(next.getValue()).isEmpty() && !next.getValue().contains("restore");
+    }
+
+    private static void update(Map<String, String> view, String member, String event) {
+        switch (event) {
+            case "Join" -> view.put(member, "alive");
+            case "Failed" -> view.put(member, "failed");
+            case "Leave" -> view.put(member, "left");
+            default -> view.remove(member);
+        }
+    }
+
+    private NodeState state(String node, State state) {
+        return new NodeState(node, Optional.of(Words.of(system)), state);
+    }
+}

@@ -1,0 +1,44 @@
+package io.nonet.reports.model;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/**
+ * A command that has worked on a kept cluster.
+ *
+ * @param fromNanos since the run began
+ * @param toNanos without an exit code, the time of the last thing that it recorded
+ * @param line as for a shell; shortened if it is long; untrusted text
+ * @param exitCode empty if it was interrupted or killed, or still runs
+ */
+public record TypedCommand(long fromNanos, long toNanos, String line, OptionalInt exitCode) {
+    private static final int MAX_LENGTH = 600;
+
+    public TypedCommand {
+        line = Words.shortened(line, MAX_LENGTH);
+    }
+
+    static String line(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w./=:,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    public boolean failed() {
+        return exitCode.orElse(0) != 0;
+    }
+
+    public String result() {
+        return exitCode.isPresent() ? "exit code " + exitCode.getAsInt() : "interrupted or still running";
+    }
+
+    public String describe() {
+        return "nonet " + line + ": " + result();
+    }
+
+    Lane.Bar bar() {
+        Lane.Tone tone = failed() ? Lane.Tone.FAILED : exitCode.isPresent() ? Lane.Tone.DONE : Lane.Tone.UNPROVED;
+        return new Lane.Bar(fromNanos, toNanos, tone, line, describe());
+    }
+}
