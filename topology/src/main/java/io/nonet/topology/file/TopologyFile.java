@@ -1,5 +1,6 @@
 package io.nonet.topology.file;
 
+import io.nonet.topology.internal.StatedProfile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
@@ -30,6 +31,7 @@ public final class TopologyFile {
     private final GroupsReader groups;
     private final TopologyBuilder builder;
     private Optional<String> like = Optional.empty();
+    private final List<StatedProfile> profiles = new ArrayList<>();
     /** Applied after the layout, wherever that stands in the file. */
     private final List<Runnable> counts = new ArrayList<>();
 
@@ -95,7 +97,7 @@ public final class TopologyFile {
         }
         return derived.map(base -> new TopologyFile(fileName, yaml, base.toBuilder()).read(files))
                 .orElse(file)
-                .build();
+                .build(fileName);
     }
 
     /**
@@ -111,12 +113,16 @@ public final class TopologyFile {
     }
 
     /**
-     * The text of a file that describes a topology, with the name of each node.
-     *
-     * @throws IllegalArgumentException if the topology has configuration files
+     * The text of a file that describes a topology, with the name of each node. It states the behaviour from {@link TopologyBuilder#like}
+     * itself, and refers to the {@link #configurationFiles}.
      */
     public static String write(Topology topology) {
         return TopologyWriter.write(topology);
+    }
+
+    /** The files that the text of {@link #write} needs, by their paths relative to its folder. */
+    public static Map<String, ConfigurationFile> configurationFiles(Topology topology) {
+        return TopologyWriter.files(topology);
     }
 
     private TopologyFile read(UnaryOperator<String> files) {
@@ -155,7 +161,7 @@ public final class TopologyFile {
         keys.put("connect", yaml.truth(builder::connect));
         keys.put("vault", yaml.truth(builder::vault));
         keys.put("client-disks", yaml.truth(builder::clientDisks));
-        keys.put("like", yaml.text(folder -> like = Optional.of(folder)));
+        keys.put("like", yaml.oneOrList(yaml.text(folder -> like = Optional.of(folder)), profile()));
         // nonet try reads these.
         keys.put("defaults", yaml.anything());
         keys.put("jobs", yaml.anything());
@@ -164,11 +170,35 @@ public final class TopologyFile {
         return this;
     }
 
-    private Topology build() {
+    private Value profile() {
+        return (key, value) -> {
+            List<String> nodes = new ArrayList<>();
+            Map<Agent, String> settings = new LinkedHashMap<>();
+            Map<String, Value> keys = new LinkedHashMap<>();
+            keys.put("nodes", yaml.oneOrList(yaml.text(nodes::add), yaml.text(nodes::add)));
+            for (Agent agent : Agent.values()) {
+                keys.put(agent.label(), yaml.text(hcl -> settings.put(agent, hcl)));
+            }
+            yaml.mapping(keys).read(key, value);
+            if (nodes.isEmpty() || settings.isEmpty()) {
+                throw new TopologyException(key, "nodes, and the settings of consul or nomad", "an entry without them");
+            }
+            settings.forEach((agent, hcl) -> profiles.add(new StatedProfile(agent, nodes, hcl)));
+        };
+    }
+
+    private Topology build(String fileName) {
         try {
             counts.forEach(Runnable::run);
             groups.all().forEach(builder::group);
-            return requireStatedConsul(builder.build());
+            Topology stated = requireStatedConsul(builder.build());
+            if (profiles.isEmpty() || stated.like().isPresent()) {
+                return stated;
+            }
+            Topology alike = StatedProfile.apply(fileName, profiles, stated);
+            return yaml.keys().contains("raft-multiplier")
+                    ? alike.toBuilder().raftMultiplier(stated.raftMultiplier()).build()
+                    : alike;
         } catch (TopologyException e) {
             throw yaml.located(e.about(yaml.keys().contains(e.rule()) ? e.rule() : groups.keyBehind(e.rule())));
         }

@@ -1,5 +1,9 @@
 package io.nonet.topology.file;
 
+import java.util.LinkedHashMap;
+import io.nonet.topology.Role;
+import io.nonet.topology.ConfigurationFile;
+import io.nonet.topology.internal.StatedProfile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
 import io.nonet.topology.Driver;
@@ -22,12 +26,45 @@ final class TopologyWriter {
     private TopologyWriter() {}
 
     static String write(Topology topology) {
-        if (!topology.configuration().isEmpty() || topology.like().isPresent()) {
-            throw new IllegalArgumentException("Expected a topology without configuration files");
-        }
         TopologyWriter writer = new TopologyWriter();
         writer.cluster(topology);
+        writer.configuration(topology);
+        writer.like(StatedProfile.of(topology));
         return writer.yaml.toString();
+    }
+
+    /** Two files may have the same name, so each has a folder. */
+    static Map<String, ConfigurationFile> files(Topology topology) {
+        Map<String, ConfigurationFile> files = new LinkedHashMap<>();
+        topology.configuration().forEach(file -> files.put("agents/" + (files.size() + 1) + "/" + file.plainName(), file));
+        return files;
+    }
+
+    private void configuration(Topology topology) {
+        Map<Agent, List<String>> references = new LinkedHashMap<>();
+        files(topology).forEach((path, file) -> {
+            List<String> ofAgent = references.computeIfAbsent(file.agent(), any -> new ArrayList<>());
+            if (Stream.of(Role.values()).filter(file.agent()::runsOn).allMatch(file.roles()::contains)) {
+                ofAgent.add(path);
+            } else {
+                file.roles().forEach(role -> ofAgent.add(role.label() + "=" + path));
+            }
+        });
+        if (!references.isEmpty()) {
+            line(0, "configuration", "");
+            references.forEach((agent, paths) -> line(1, agent.label(), list(paths.stream())));
+        }
+    }
+
+    private void like(List<StatedProfile> profiles) {
+        if (!profiles.isEmpty()) {
+            line(0, "like", "");
+        }
+        for (StatedProfile profile : profiles) {
+            line(1, "- nodes", list(profile.nodes().stream()));
+            line(2, profile.agent().label(), profile.settings().isEmpty() ? quoted("") : "|");
+            yaml.append(profile.settings().indent(6));
+        }
     }
 
     private void cluster(Topology topology) {
@@ -36,7 +73,7 @@ final class TopologyWriter {
         unless(usual.datacenter(), "datacenter", topology.datacenter());
         unless(usual.region(), "region", topology.region());
         topology.subnet().ifPresent(subnet -> line(0, "subnet", quoted(subnet.toString())));
-        if (topology.raftMultiplier() != usual.raftMultiplier()) {
+        if (topology.raftMultiplier() != usual.raftMultiplier() && topology.like().isEmpty()) {
             line(0, "raft-multiplier", topology.raftMultiplier());
         }
         if (!topology.drivers().equals(usual.drivers())) {

@@ -1,5 +1,8 @@
 package io.nonet.topology.file;
 
+import io.nonet.topology.internal.AgentSettings;
+import io.nonet.topology.ConfigurationFile;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +56,41 @@ class TopologyWriterTest {
 
             assertThat(TopologyFile.parse("saved.yaml", yaml)).as(yaml).isEqualTo(topology);
         }
+    }
+
+    @Test
+    void agentsBehaveTheSameWithoutTheirFolder() {
+        Topology derived = Topology.builder()
+                .like("production", Map.of(
+                        "consul/consul.hcl", "server = true\nbootstrap_expect = 3\nleave_on_terminate = true",
+                        "server/nomad.hcl", "server { enabled = true\nbootstrap_expect = 3\nheartbeat_grace = \"1m\" }",
+                        "client/nomad.hcl", "client { enabled = true\nservers = [\"a\"]\nmax_kill_timeout = \"9s\" }"))
+                .configuration(ConfigurationFile.of(Agent.CONSUL, "a/x.hcl", "log_level = \"trace\""),
+                        ConfigurationFile.of(Agent.NOMAD, "b/x.hcl", "log_level = \"warn\"", Role.NOMAD_CLIENT))
+                .build();
+        for (Topology topology : List.of(derived, derived.toBuilder().layout(Layout.THREE).build())) {
+            Topology read = TopologyFile.parse("saved.yaml", TopologyFile.write(topology),
+                    path -> TopologyFile.configurationFiles(topology).get(path).text());
+
+            assertThat(read.nodes()).isEqualTo(topology.nodes());
+            assertThat(read.raftMultiplier()).isEqualTo(topology.raftMultiplier());
+            assertThat(allSettings(read)).isEqualTo(allSettings(topology)).anyMatch(setting -> setting.contains("9s"));
+        }
+    }
+
+    private static List<String> allSettings(Topology topology) {
+        return topology.agents().stream()
+                .flatMap(agent -> topology.nodes(agent).stream()
+                        .flatMap(node -> AgentSettings.of(topology, node, agent).all().stream()))
+                .map(setting -> setting.key() + setting.values())
+                .toList();
+    }
+
+    @Test
+    void statedBehaviourCannotLeadToAnotherCluster() {
+        assertThatThrownBy(() -> TopologyFile.parse("a.yaml", "like: [{nodes: consul-0, consul: 'retry_join = [\"a\"]'}]"))
+                .isInstanceOf(TopologyFileException.class)
+                .hasMessageContaining("retry_join");
     }
 
     @Test

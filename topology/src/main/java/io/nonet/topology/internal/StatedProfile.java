@@ -1,0 +1,72 @@
+package io.nonet.topology.internal;
+
+import io.nonet.topology.Agent;
+import io.nonet.topology.NodeSpec;
+import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
+import io.nonet.topology.internal.AgentProfiles.Profile;
+import io.nonet.topology.internal.SettingTable.Treatment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The behaviour of an agent on some nodes, as a topology file states it in place of the folder from which it was derived.
+ *
+ * @param settings in HCL
+ */
+public record StatedProfile(Agent agent, List<String> nodes, String settings) {
+    /** @throws TopologyException for a setting that no folder can lead to, such as an address */
+    public StatedProfile {
+        nodes = List.copyOf(nodes);
+        for (AgentSetting setting : new AgentSettings(ConfigurationReader.read("settings", settings)).values().toList()) {
+            boolean isHonoured = SettingTable.find(agent, setting)
+                    .filter(row -> row.treatment() == Treatment.HONOURED)
+                    .isPresent();
+            boolean asksForNonetsServers = setting.key().matches("client\\.servers|\\w+\\.server_join\\.retry_join")
+                    && setting.values().isEmpty();
+            if (!isHonoured && !asksForNonetsServers && !setting.key().equals("connect.enabled")) {
+                throw new TopologyException("like", "only settings that --like honours", setting.key());
+            }
+        }
+    }
+
+    /** Those of all agents; none if the topology is not like a user's cluster. */
+    public static List<StatedProfile> of(Topology topology) {
+        List<StatedProfile> stated = new ArrayList<>();
+        topology.like().ifPresent(like -> {
+            for (Agent agent : topology.agents()) {
+                Map<String, List<String>> bySettings = new LinkedHashMap<>();
+                for (NodeSpec node : topology.nodes(agent)) {
+                    String settings = ConfigurationWriter.write(like.settings(agent, node).all());
+                    bySettings.computeIfAbsent(settings, any -> new ArrayList<>()).add(node.name());
+                }
+                bySettings.forEach((settings, nodes) -> stated.add(new StatedProfile(agent, nodes, settings)));
+            }
+        });
+        return stated;
+    }
+
+    /** The topology whose agents have this behaviour, which the named file states. */
+    public static Topology apply(String file, List<StatedProfile> stated, Topology topology) {
+        List<Profile> profiles = new ArrayList<>();
+        List<AgentProfiles.Note> notes = new ArrayList<>();
+        for (StatedProfile profile : stated) {
+            Profile found = new Profile(profile.agent, profile.nodes.stream().map(topology::node).toList(), profile.settings);
+            profiles.add(found);
+            new AgentSettings(found.settings()).values().forEach(setting -> notes.add(new AgentProfiles.Note(
+                    AgentProfiles.Outcome.HONOURED, file, setting.key(), ConfigurationWriter.value(setting))));
+        }
+        AgentProfiles like = new AgentProfiles(file, profiles, notes);
+        int raftMultiplier = topology.agents().stream()
+                .flatMapToInt(agent -> topology.nodes(agent.servers()).stream().mapToInt(server -> like.raftMultiplier(agent, server)))
+                .max()
+                .orElseThrow();
+        return new Topology(topology.name(), topology.datacenter(), topology.region(), topology.subnet(), topology.nodes(),
+                topology.versions(), raftMultiplier, topology.drivers(), topology.configuration(), topology.nodeVersions(),
+                topology.acl(), topology.plainApi(), topology.offline(), topology.connect(), topology.vault(),
+                topology.vaultVersion(), topology.clientDisks(), topology.earlierNodes(), Optional.of(like));
+    }
+}
