@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.nonet.chaos.internal.FaultJson;
 import io.nonet.cluster.ClusterDirectory;
 import io.nonet.cluster.EnvironmentUnusableException;
 import io.nonet.cluster.internal.Waiting;
@@ -36,12 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A fault is added before it is injected, and removed once it is healed. So the faults of a process that was killed are still known.
  */
 record FaultJournal(ClusterDirectory directory) {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .addModule(new Jdk8Module())
-            .addModule(new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .build();
     private static final TypeReference<List<ActiveFault>> FAULTS = new TypeReference<>() {};
     /** Threads of one process need their own lock: they cannot wait for a lock on a file, but get an exception. */
     private static final Object PROCESS_LOCK = new Object();
@@ -54,7 +45,8 @@ record FaultJournal(ClusterDirectory directory) {
     /** The active faults, oldest first; empty if nothing was ever injected. */
     List<ActiveFault> read() {
         try {
-            List<@Nullable ActiveFault> faults = MAPPER.readValue(Files.readString(directory.faults()), FAULTS);
+            List<@Nullable ActiveFault> faults =
+                    FaultJson.MAPPER.readValue(Files.readString(directory.faults()), FAULTS);
             if (faults == null || faults.contains(null)) {
                 throw damaged("null", null);
             }
@@ -79,7 +71,8 @@ record FaultJournal(ClusterDirectory directory) {
 
     void write(List<ActiveFault> faults) {
         directory.write(
-                directory.faults(), MAPPER.valueToTree(faults).toPrettyString().getBytes(UTF_8));
+                directory.faults(),
+                FaultJson.MAPPER.valueToTree(faults).toPrettyString().getBytes(UTF_8));
     }
 
     /** The entry of a fault; empty if it was healed. */

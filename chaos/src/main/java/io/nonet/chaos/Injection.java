@@ -2,6 +2,7 @@ package io.nonet.chaos;
 
 import static io.nonet.observe.Observation.Fault.ENDED_EARLY;
 
+import io.nonet.chaos.internal.FaultJson;
 import io.nonet.chaos.link.LinkException;
 import io.nonet.client.ClientException;
 import io.nonet.cluster.EnvironmentUnusableException;
@@ -239,6 +240,10 @@ public final class Injection implements AutoCloseable {
                         stage,
                         Optional.of(detail),
                         Optional.of(AffectedParts.of(fault())),
-                        endedEarly));
+                        endedEarly,
+                        stage == FaultStage.INJECTED
+                                ? Optional.of(
+                                        FaultJson.MAPPER.valueToTree(fault()).toString())
+                                : Optional.empty()));
     }
 }

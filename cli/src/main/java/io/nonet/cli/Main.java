@@ -44,7 +44,6 @@ import io.nonet.cli.use.NodeCommands;
 import io.nonet.cli.use.StatusCommand;
 import io.nonet.cli.use.UiCommand;
 import io.nonet.cluster.Keep;
-import io.nonet.reports.ReportFormat;
 import io.nonet.topology.Agent;
 import io.nonet.topology.Versions;
 import java.util.Arrays;
@@ -245,7 +244,7 @@ public final class Main implements Callable<Integer> {
         return line.setExpandAtFiles(!runsCommand)
                 .registerConverter(Agent.class, HumanText.enumConverter(Agent.class))
                 .registerConverter(Keep.class, HumanText.enumConverter(Keep.class))
-                .registerConverter(ReportFormat.class, HumanText.enumConverter(ReportFormat.class))
+                .registerConverter(ReportCommand.Format.class, HumanText.enumConverter(ReportCommand.Format.class))
                 .setOut(context.terminal().outputWriter())
                 .setUsageHelpWidth(Math.max(NARROWEST_HELP, Terminal.textWidth()))
                 .setCaseInsensitiveEnumValuesAllowed(true)

@@ -1,5 +1,6 @@
 package io.nonet.cluster;
 
+import io.nonet.observe.Observation;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Role;
@@ -52,6 +53,9 @@ final class NodeResolver {
         new Procedure(cluster)
                 .step("take " + names(meant.stream().map(NamedNode::node).toList()) + " for " + word, () -> {
                     chosen.addAll(meant);
+                    cluster.timeline()
+                            .record(new Observation.NodesNamed(
+                                    word, meant.stream().map(NamedNode::name).toList()));
                 });
     }
 

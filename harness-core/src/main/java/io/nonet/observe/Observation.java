@@ -911,6 +911,8 @@ public sealed interface Observation {
      * @param affected the targets as data; empty in runs of earlier releases
      * @param endedEarly whether it was no longer in place when it was healed; empty unless {@link FaultStage#HEALED}, and in runs of
      *     earlier releases
+     * @param definition the fault in JSON, from which it can be injected again; empty unless {@link FaultStage#INJECTED}, and in runs of
+     *     earlier releases
      */
     @JsonTypeName("fault")
     record Fault(
@@ -920,7 +922,8 @@ public sealed interface Observation {
             FaultStage stage,
             Optional<String> detail,
             Optional<Affected> affected,
-            Optional<Boolean> endedEarly)
+            Optional<Boolean> endedEarly,
+            Optional<String> definition)
             implements Observation {
         /** The detail of the stage {@link FaultStage#HEALED} if the fault was no longer in place by then. */
         public static final String ENDED_EARLY = "it had ended earlier, at an unknown time";
@@ -933,6 +936,18 @@ public sealed interface Observation {
             requireNonNull(detail, "detail");
             requireNonNull(affected, "affected");
             requireNonNull(endedEarly, "endedEarly");
+            requireNonNull(definition, "definition");
+        }
+
+        public Fault(
+                String id,
+                String kind,
+                List<String> targets,
+                FaultStage stage,
+                Optional<String> detail,
+                Optional<Affected> affected,
+                Optional<Boolean> endedEarly) {
+            this(id, kind, targets, stage, detail, affected, endedEarly, Optional.empty());
         }
 
         public Fault(String id, String kind, List<String> targets, FaultStage stage, Optional<String> detail) {
@@ -1013,6 +1028,15 @@ public sealed interface Observation {
         public CommandInput {
             requireNonNull(name, "name");
             requireNonNull(copy, "copy");
+        }
+    }
+
+    /** {@code nodes-named}: a word such as {@code leader:consul} has stood for these nodes. */
+    @JsonTypeName("nodes-named")
+    record NodesNamed(String word, List<String> nodes) implements Observation {
+        public NodesNamed {
+            requireNonNull(word, "word");
+            nodes = List.copyOf(nodes);
         }
     }
 

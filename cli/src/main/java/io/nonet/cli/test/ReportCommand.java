@@ -6,6 +6,7 @@ import io.nonet.cli.command.CliCommand;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.ExitCode;
 import io.nonet.cli.command.Terminal;
+import io.nonet.cli.export.Export;
 import io.nonet.cli.record.ClusterRuns;
 import io.nonet.observe.FileErrors;
 import io.nonet.observe.RunFileException;
@@ -33,6 +34,7 @@ import picocli.CommandLine.ParentCommand;
             "Creates a page that shows what happened in a run, and prints its path. The page is a single"
                     + " file that opens without a server or a network. Other formats are printed instead;"
                     + " docs/formats/summary.md describes the JSON.",
+            "The formats sh and java write what you did to a cluster of nonet up as a shell script or a JUnit test, which replays it on a new cluster.",
             "A run that was killed has a report too, marked as incomplete."
         },
         subcommands = {ReportCommand.Compare.class, ReportCommand.All.class},
@@ -40,10 +42,23 @@ import picocli.CommandLine.ParentCommand;
             "  ./nonet report --open",
             "  ./nonet report 20260301T120000.000Z-LeaderElectionScenario-elects",
             "  ./nonet report --format md >> \"$GITHUB_STEP_SUMMARY\"",
+            "  ./nonet report --format sh --output incident.sh",
+            "  ./nonet report --format java --output src/test/java/IncidentTest.java",
             "  ./nonet report all",
             "  ./nonet report compare RUN latest"
         })
 public final class ReportCommand extends CliCommand {
+    /** Each {@link ReportFormat}, and the two replays. */
+    public enum Format {
+        HTML,
+        JSON,
+        MD,
+        JUNIT,
+        OPEN_TEST_REPORTING,
+        SH,
+        JAVA
+    }
+
     @Parameters(
             paramLabel = "RUN",
             arity = "0..1",
@@ -53,8 +68,8 @@ public final class ReportCommand extends CliCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "html, json, md, junit or open-test-reporting. Default: html.")
-    private ReportFormat format = ReportFormat.HTML;
+            description = "html, json, md, junit or open-test-reporting; or sh or java for a replay. Default: html.")
+    private Format format = Format.HTML;
 
     @Option(
             names = "--output",
@@ -68,25 +83,47 @@ public final class ReportCommand extends CliCommand {
 
     @Override
     public Integer call() {
-        if (open && format != ReportFormat.HTML) {
+        if (open && format != Format.HTML) {
             throw wrong("--open: expected with --format html only");
         }
         Path found = runFile(context, run);
         if (output != null && isSameFile(output, found)) {
             throw wrong("--output: expected another file than the run's own record, found " + output);
         }
-        ClusterRuns.gather(context, found);
-        RunReport read = read(found, "The run", terminal);
-        if (format != ReportFormat.HTML && output == null) {
-            terminal.print(format.text(read).stripTrailing());
+        if (format == Format.SH || format == Format.JAVA) {
+            export(found);
             return ExitCode.OK;
         }
-        Path file = output == null ? RunIndex.writePage(found, read) : write(output, format.text(read));
+        ClusterRuns.gather(context, found);
+        ReportFormat report = ReportFormat.valueOf(format.name());
+        RunReport read = read(found, "The run", terminal);
+        if (format != Format.HTML && output == null) {
+            terminal.print(report.text(read).stripTrailing());
+            return ExitCode.OK;
+        }
+        Path file = output == null ? RunIndex.writePage(found, read) : write(output, report.text(read));
         if (open && !Terminal.browse(file.toUri().toString())) {
             terminal.say("Cannot start a browser here. Open the page yourself.");
         }
         terminal.printRaw(file.toAbsolutePath().normalize().toString());
         return ExitCode.OK;
+    }
+
+    private void export(Path runFile) {
+        Export export = format == Format.SH
+                ? Export.script(runFile)
+                : Export.test(runFile, output == null ? Path.of("/IncidentTest.java") : output);
+        export.notes().forEach(note -> terminal.say("nonet: " + note));
+        if (output == null) {
+            terminal.printExactly(export.text().getBytes(UTF_8));
+            return;
+        }
+        boolean isNew = !Files.exists(output);
+        write(output, export.text());
+        if (isNew && format == Format.SH && !output.toFile().setExecutable(true)) {
+            terminal.say("nonet: cannot make the script executable; run it with sh");
+        }
+        terminal.printRaw(output.toAbsolutePath().normalize().toString());
     }
 
     private static boolean isSameFile(Path one, Path other) {

@@ -1,6 +1,5 @@
 package io.nonet.topology.file;
 
-import io.nonet.topology.internal.StatedProfile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Layout;
@@ -11,6 +10,7 @@ import io.nonet.topology.TopologyBuilder;
 import io.nonet.topology.TopologyException;
 import io.nonet.topology.file.internal.YamlReader;
 import io.nonet.topology.file.internal.YamlReader.Value;
+import io.nonet.topology.internal.StatedProfile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

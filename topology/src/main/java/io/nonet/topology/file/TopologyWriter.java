@@ -1,19 +1,19 @@
 package io.nonet.topology.file;
 
-import java.util.LinkedHashMap;
-import io.nonet.topology.Role;
-import io.nonet.topology.ConfigurationFile;
-import io.nonet.topology.internal.StatedProfile;
 import io.nonet.topology.Agent;
 import io.nonet.topology.ClientSettings;
+import io.nonet.topology.ConfigurationFile;
 import io.nonet.topology.Driver;
 import io.nonet.topology.HostVolume;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.NodeVersion;
+import io.nonet.topology.Role;
 import io.nonet.topology.Topology;
 import io.nonet.topology.internal.Components;
+import io.nonet.topology.internal.StatedProfile;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,7 +36,8 @@ final class TopologyWriter {
     /** Two files may have the same name, so each has a folder. */
     static Map<String, ConfigurationFile> files(Topology topology) {
         Map<String, ConfigurationFile> files = new LinkedHashMap<>();
-        topology.configuration().forEach(file -> files.put("agents/" + (files.size() + 1) + "/" + file.plainName(), file));
+        topology.configuration()
+                .forEach(file -> files.put("agents/" + (files.size() + 1) + "/" + file.plainName(), file));
         return files;
     }
 
@@ -73,7 +74,8 @@ final class TopologyWriter {
         unless(usual.datacenter(), "datacenter", topology.datacenter());
         unless(usual.region(), "region", topology.region());
         topology.subnet().ifPresent(subnet -> line(0, "subnet", quoted(subnet.toString())));
-        if (topology.raftMultiplier() != usual.raftMultiplier() && topology.like().isEmpty()) {
+        if (topology.raftMultiplier() != usual.raftMultiplier()
+                && topology.like().isEmpty()) {
             line(0, "raft-multiplier", topology.raftMultiplier());
         }
         if (!topology.drivers().equals(usual.drivers())) {

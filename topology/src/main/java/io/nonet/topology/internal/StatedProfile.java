@@ -21,7 +21,9 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
     /** @throws TopologyException for a setting that no folder can lead to, such as an address */
     public StatedProfile {
         nodes = List.copyOf(nodes);
-        for (AgentSetting setting : new AgentSettings(ConfigurationReader.read("settings", settings)).values().toList()) {
+        for (AgentSetting setting : new AgentSettings(ConfigurationReader.read("settings", settings))
+                .values()
+                .toList()) {
             boolean isHonoured = SettingTable.find(agent, setting)
                     .filter(row -> row.treatment() == Treatment.HONOURED)
                     .isPresent();
@@ -40,8 +42,11 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
             for (Agent agent : topology.agents()) {
                 Map<String, List<String>> bySettings = new LinkedHashMap<>();
                 for (NodeSpec node : topology.nodes(agent)) {
-                    String settings = ConfigurationWriter.write(like.settings(agent, node).all());
-                    bySettings.computeIfAbsent(settings, any -> new ArrayList<>()).add(node.name());
+                    String settings =
+                            ConfigurationWriter.write(like.settings(agent, node).all());
+                    bySettings
+                            .computeIfAbsent(settings, any -> new ArrayList<>())
+                            .add(node.name());
                 }
                 bySettings.forEach((settings, nodes) -> stated.add(new StatedProfile(agent, nodes, settings)));
             }
@@ -54,19 +59,39 @@ public record StatedProfile(Agent agent, List<String> nodes, String settings) {
         List<Profile> profiles = new ArrayList<>();
         List<AgentProfiles.Note> notes = new ArrayList<>();
         for (StatedProfile profile : stated) {
-            Profile found = new Profile(profile.agent, profile.nodes.stream().map(topology::node).toList(), profile.settings);
+            Profile found = new Profile(
+                    profile.agent, profile.nodes.stream().map(topology::node).toList(), profile.settings);
             profiles.add(found);
-            new AgentSettings(found.settings()).values().forEach(setting -> notes.add(new AgentProfiles.Note(
-                    AgentProfiles.Outcome.HONOURED, file, setting.key(), ConfigurationWriter.value(setting))));
+            new AgentSettings(found.settings())
+                    .values()
+                    .forEach(setting -> notes.add(new AgentProfiles.Note(
+                            AgentProfiles.Outcome.HONOURED, file, setting.key(), ConfigurationWriter.value(setting))));
         }
         AgentProfiles like = new AgentProfiles(file, profiles, notes);
         int raftMultiplier = topology.agents().stream()
-                .flatMapToInt(agent -> topology.nodes(agent.servers()).stream().mapToInt(server -> like.raftMultiplier(agent, server)))
+                .flatMapToInt(agent ->
+                        topology.nodes(agent.servers()).stream().mapToInt(server -> like.raftMultiplier(agent, server)))
                 .max()
                 .orElseThrow();
-        return new Topology(topology.name(), topology.datacenter(), topology.region(), topology.subnet(), topology.nodes(),
-                topology.versions(), raftMultiplier, topology.drivers(), topology.configuration(), topology.nodeVersions(),
-                topology.acl(), topology.plainApi(), topology.offline(), topology.connect(), topology.vault(),
-                topology.vaultVersion(), topology.clientDisks(), topology.earlierNodes(), Optional.of(like));
+        return new Topology(
+                topology.name(),
+                topology.datacenter(),
+                topology.region(),
+                topology.subnet(),
+                topology.nodes(),
+                topology.versions(),
+                raftMultiplier,
+                topology.drivers(),
+                topology.configuration(),
+                topology.nodeVersions(),
+                topology.acl(),
+                topology.plainApi(),
+                topology.offline(),
+                topology.connect(),
+                topology.vault(),
+                topology.vaultVersion(),
+                topology.clientDisks(),
+                topology.earlierNodes(),
+                Optional.of(like));
     }
 }

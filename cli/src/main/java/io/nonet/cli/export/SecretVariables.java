@@ -1,0 +1,90 @@
+package io.nonet.cli.export;
+
+import io.nonet.cli.command.SecretMask;
+import io.nonet.observe.VisibleText;
+import io.nonet.topology.Topology;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Gives each secret that the record lacks an environment variable. Secrets of one name share one, but each stored value has its own. */
+final class SecretVariables {
+    private static final Pattern SYSTEM = Pattern.compile("CONSUL|NOMAD|VAULT");
+
+    /**
+     * @param placeholder its default, if any value will do
+     * @param tokenOf {@code CONSUL}, {@code NOMAD} or {@code VAULT} if its default is the operator's token of the new cluster
+     */
+    record Variable(String name, String firstUse, Optional<String> placeholder, Optional<String> tokenOf) {
+        String description() {
+            String otherwise = tokenOf.isPresent()
+                    ? "Its default is the operator's token of the new cluster."
+                    : placeholder.isPresent() ? "Its default is a placeholder." : "You must set it.";
+            return "The variable " + name + " stands for what may be secret in " + firstUse + ". " + otherwise;
+        }
+    }
+
+    private final Topology topology;
+    private final Map<String, Variable> variables = new LinkedHashMap<>();
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    SecretVariables(Topology topology) {
+        this.topology = topology;
+    }
+
+    List<Variable> all() {
+        return List.copyOf(variables.values());
+    }
+
+    /** Returns the text, whose marks now have the names of variables. */
+    String inFile(String path, String text) {
+        return declare(text, VisibleText.of(path), List.of());
+    }
+
+    CommandWords inStep(int number, CommandWords words) {
+        return new CommandWords(
+                words.own().stream()
+                        .map(word -> declare(word, "step " + number, List.of()))
+                        .toList(),
+                words.program().stream()
+                        .map(word -> declare(word, "step " + number, words.program()))
+                        .toList());
+    }
+
+    private String declare(String text, String use, List<String> program) {
+        return SecretMask.MARK.matcher(text).replaceAll(mark -> {
+            Variable variable = variable(mark.group(1), use, program);
+            variables.putIfAbsent(variable.name(), variable);
+            return "[secret:" + variable.name() + "]";
+        });
+    }
+
+    private Variable variable(String kind, String use, List<String> program) {
+        boolean isToken = kind.matches("(X_)?(CONSUL_(HTTP_)?|NOMAD_|VAULT_)?TOKEN|AUTHORIZATION");
+        Matcher system = SYSTEM.matcher(kind + " " + String.join(" ", program).toUpperCase(Locale.ROOT));
+        if (isToken
+                && !program.isEmpty()
+                && system.find()
+                && (system.group().equals("VAULT") ? topology.vault() : topology.acl())) {
+            return new Variable(
+                    "REPLAY_" + system.group() + "_LOGIN", use, Optional.empty(), Optional.of(system.group()));
+        }
+        int count = counts.merge(kind, 1, Integer::sum);
+        boolean isNumbered =
+                kind.equals(SecretMask.VALUE) || kind.equals(SecretMask.PRIVATE_KEY) || kind.equals(SecretMask.UUID);
+        Optional<String> placeholder =
+                switch (kind) {
+                    case SecretMask.PRIVATE_KEY -> Optional.empty();
+                    case SecretMask.BASE64_KEY -> Optional.of("A".repeat(43) + "=");
+                    case SecretMask.VALUE -> Optional.of("placeholder-" + count);
+                    // Tokens and IDs must have this form, and passwords may.
+                    default -> Optional.of("00000000-0000-4000-8000-000000000000");
+                };
+        return new Variable("REPLAY_" + kind + (isNumbered ? "_" + count : ""), use, placeholder, Optional.empty());
+    }
+}

@@ -1,0 +1,95 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nonet.cli.command.HumanText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reproduces hashicorp/consul 10989 by commands: stale reads fail after a restart without a quorum. Then replays it in both forms. */
+class ReplayIT {
+    private static final Duration LIMIT = Duration.ofMinutes(6);
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    @TempDir
+    static Path recorded;
+
+    @BeforeAll
+    static void reproduce() throws Exception {
+        Files.writeString(recorded.resolve("nonet.yaml"), """
+                name: incident-%d
+                drivers: [raw_exec]
+                groups:
+                  consul: {count: 2, runs: [consul-server]}
+                  nomad: {count: 1, runs: [nomad-server, nomad-client]}
+                """.formatted(
+                        ProcessHandle.current().pid()));
+        try {
+            nonet(0, "up");
+            String survivor = nonet(0, "exec follower:consul -- uname -n");
+            nonet(0, "exec leader:consul -- consul kv put greeting hunter2");
+            nonet(0, "kill leader:consul");
+            nonet(0, "exec " + survivor + " -- consul kv get -stale greeting");
+            nonet(0, "restart " + survivor + " --force --no-repair");
+            nonet(1, "exec " + survivor + " -- consul kv get -stale greeting");
+        } finally {
+            nonet(0, "down");
+        }
+    }
+
+    @Test
+    void theScriptShowsTheSame(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("incident.sh"), nonet(0, "report --format sh"));
+        Path launcher = Files.writeString(
+                folder.resolve("nonet"),
+                "#!/bin/sh\nexec "
+                        + HumanText.commandLine(
+                                List.of(JAVA, "-XX:TieredStopAtLevel=1", "-jar", System.getProperty("nonet.jar")))
+                        + " \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+
+        assertThat(run(folder, "env", "NONET=./nonet", "sh", "incident.sh"))
+                .containsSubsequence("placeholder-1", "response code: 500")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theTestShowsTheSame(@TempDir Path folder) throws Exception {
+        TestingJavac.compile(Files.writeString(folder.resolve("IncidentTest.java"), nonet(0, "report --format java")));
+
+        assertThat(run(
+                        folder,
+                        JAVA,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        ".:" + System.getProperty("java.class.path"),
+                        UsersBuild.class.getName(),
+                        "test=IncidentTest",
+                        "nonet.ryuk=false"))
+                .contains("passed: 1");
+    }
+
+    private static String nonet(int exitCode, String line) throws IOException, InterruptedException {
+        TestingCommand command = TestingCommand.start(recorded, line.split(" "));
+        command.requireExit(exitCode, LIMIT);
+        return Files.readString(command.output()).strip();
+    }
+
+    private static String run(Path folder, String... program) throws IOException, InterruptedException {
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(program)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        new TestingCommand(process, output, output).requireExit(0, LIMIT);
+        return Files.readString(output);
+    }
+}
