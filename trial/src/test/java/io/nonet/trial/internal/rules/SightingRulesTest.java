@@ -73,6 +73,7 @@ class SightingRulesTest {
                 arguments(new UnfinishedUpdate("why", true), "note failed-update"),
                 arguments(new Planned("words"), "note plan"),
                 arguments(new PromotedByHand(), "note promoted"),
+                arguments(new Sighting.DrainedItself("client", true), "note drain-on-shutdown"),
                 arguments(new Sighting.Looping("g", "t"), "failure restart-loop"),
                 arguments(new CanaryRequests("g", 1, 0, Optional.empty()), "note canary-unused"),
                 arguments(new CanaryRequests("g", 1, 9, Optional.of(Balancer.FABIO)), "note canary-used"),
