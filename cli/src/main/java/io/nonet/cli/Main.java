@@ -179,19 +179,16 @@ public final class Main implements Callable<Integer> {
     /** Runs a command, and records it if it works on a kept cluster. */
     int run(String... arguments) {
         CommandRecorder recorder = new CommandRecorder(context, List.of(arguments));
-        int code = execute(
-                arguments,
-                command -> context.onConnect((found, cluster) ->
-                        recorder.connected(found, cluster, command.chosen().inputs())));
+        int code = execute(arguments, name -> parserOf(name, recorder));
         recorder.ended(code);
         return code;
     }
 
-    private int execute(String[] arguments, Function<CliCommand, CliContext> contextOf) {
+    private int execute(String[] arguments, Function<String, CommandLine> parsers) {
         int code;
         try {
             code = arguments.length > 0 && COMMANDS.containsKey(arguments[0])
-                    ? parserOf(arguments[0], contextOf).execute(Arrays.copyOfRange(arguments, 1, arguments.length))
+                    ? parsers.apply(arguments[0]).execute(Arrays.copyOfRange(arguments, 1, arguments.length))
                     : parserOfAll().execute(arguments);
         } catch (Throwable e) {
             code = errors.report(e);
@@ -201,12 +198,24 @@ public final class Main implements Callable<Integer> {
 
     /** What it does is recorded as a part of the command that runs it. */
     private static int runAnother(CliContext context, List<String> arguments) {
-        return new Main(context, false).execute(arguments.toArray(String[]::new), command -> context);
+        Main main = new Main(context, false);
+        return main.execute(arguments.toArray(String[]::new), main::parserOf);
     }
 
     /** The parser of one command. To start fast: reading the annotations of all commands takes a good part of a second. */
     CommandLine parserOf(String name) {
         return parserOf(name, command -> context);
+    }
+
+    private CommandLine parserOf(String name, CommandRecorder recorder) {
+        CommandLine line = parserOf(
+                name,
+                command -> context.onConnect((found, cluster) ->
+                        recorder.connected(found, cluster, command.chosen().inputs())));
+        return line.setExecutionExceptionHandler((failure, command, parsed) -> {
+            recorder.failed(failure);
+            return errors.handleExecutionException(failure, command, parsed);
+        });
     }
 
     private CommandLine parserOf(String name, Function<CliCommand, CliContext> contextOf) {

@@ -24,6 +24,9 @@ class DropletSmokeIT {
             life.isRemoved();
 
             cloud.assertNothingLeft();
+            assertThat(folder.resolve("runs/latest/report.html"))
+                    .content()
+                    .contains("nonet kill node-2 machine", "Consul members", "node-2/consul, ");
         }
     }
 }

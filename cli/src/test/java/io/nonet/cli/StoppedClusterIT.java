@@ -62,6 +62,9 @@ class StoppedClusterIT {
         } finally {
             assertThat(nonet("down")).isEqualTo(ExitCode.OK);
         }
+        assertThat(folder.resolve("runs/latest/report.html"))
+                .content()
+                .contains("verdict v-recorded", "nonet stop", "kv get kept", "consul-0 leads, term 3");
     }
 
     @Test

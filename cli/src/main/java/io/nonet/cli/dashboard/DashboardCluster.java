@@ -294,6 +294,7 @@ final class DashboardCluster implements AutoCloseable {
                 addMessage(action.get());
                 recorder.ended(ExitCode.OK);
             } catch (RuntimeException e) {
+                recorder.failed(e);
                 recorder.ended(ExitCode.of(e));
                 addMessage(description + ": " + e.getMessage());
             } finally {

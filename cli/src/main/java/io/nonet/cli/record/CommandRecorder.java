@@ -183,6 +183,14 @@ public final class CommandRecorder {
         close();
     }
 
+    /** Records why the command fails. */
+    public void failed(Exception cause) {
+        // The run of a trial has its own secrets, which are not known here.
+        if (!TRACED.contains(words.get(0))) {
+            add(Step.failed("nonet " + words.get(0), Duration.ZERO, String.valueOf(cause.getMessage())));
+        }
+    }
+
     /** Ends the record. After {@code nonet down} it writes the report, and says where. */
     public synchronized void ended(int exitCode) {
         add(new CommandEnded(exitCode));

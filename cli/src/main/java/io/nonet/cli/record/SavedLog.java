@@ -25,7 +25,7 @@ record SavedLog(Path file) {
 
     /** Only such lines are masked, since the mask takes the ids of nodes and allocations for tokens, too. */
     private static final Pattern SENSITIVE =
-            Pattern.compile("(?i)token|secret|passw|key|encrypt|credential|authoriz|@");
+            Pattern.compile("(?i)token|secret|passw|credential|authoriz|(key|encrypt)\"? ?[=:]|://\\S+@");
 
     /**
      * Adds the lines that are new.

@@ -27,9 +27,9 @@ record RecordedWrites(Timeline timeline, Agent agent, LongConsumer write) implem
 
     private void record(long number, long start, Outcome outcome, Optional<String> error) {
         if (number < MOST) {
-            String caller = "load-" + Thread.currentThread().getId();
+
             timeline.record(new Request(
-                    caller,
+                    "load",
                     "write",
                     agent.servers().label(),
                     Optional.empty(),

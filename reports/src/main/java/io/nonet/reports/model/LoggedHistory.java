@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -44,6 +45,12 @@ final class LoggedHistory {
     /** All lines of Raft, by server and time. */
     private final Map<String, NavigableMap<Long, String>> raft = new HashMap<>();
 
+    /** For the times of all lines, by node. */
+    private final Map<String, NavigableMap<Long, Boolean>> isLastOfProcess = new HashMap<>();
+
+    /** From each of these times on, by node. */
+    private final Map<String, NavigableMap<Long, Boolean>> hasFault = new HashMap<>();
+
     private final Map<String, Map<String, String>> views = new HashMap<>();
     private final Map<String, Long> terms = new HashMap<>();
     private Optional<String> leader = Optional.empty();
@@ -59,13 +66,17 @@ final class LoggedHistory {
             return;
         }
         String node = source.substring(0, source.indexOf('/'));
+        // A new process begins with lines that have no time, which therefore get that of its predecessor's last line.
+        isLastOfProcess
+                .computeIfAbsent(node, any -> new TreeMap<>())
+                .merge(nanos, text.startsWith("==> Starting"), Boolean::logicalOr);
         if (text.contains(".raft: ")) {
             raft.computeIfAbsent(node, server -> new TreeMap<>()).putIfAbsent(nanos, text);
         }
         LoggedEvent.of(text).ifPresent(event -> lines.add(new Line(nanos, node, event, text)));
     }
 
-    /** Passes on the members at {@code fromNanos}, and each later change with its time. Call it once. */
+    /** Passes on the leader and the members at {@code fromNanos}, and each later change with its time. Call it once. */
     void replay(List<TimedObservation<Fault>> faults, long fromNanos, BiConsumer<Long, Observation> changes) {
         if (!raft.isEmpty() && lines.stream().noneMatch(line -> line.event() == LoggedEvent.ELECTED)) {
             changes.accept(
@@ -78,6 +89,9 @@ final class LoggedHistory {
         faults.forEach(this::add);
         lines.sort(Comparator.comparingLong(Line::nanos));
         lines.stream().filter(line -> line.nanos() <= fromNanos).forEach(this::apply);
+        if (leader.isPresent()) {
+            changes.accept(fromNanos, leadership());
+        }
         if (!members.isEmpty()) {
             changes.accept(fromNanos, new MembersChanged(system, members, Optional.empty()));
         }
@@ -85,15 +99,20 @@ final class LoggedHistory {
                 .forEach(change -> changes.accept(line.nanos(), change)));
     }
 
-    /** An agent that is killed cannot log that it no longer leads. */
     private void add(TimedObservation<Fault> seen) {
         Fault fault = seen.observation();
+        Optional<String> node = fault.affected()
+                .filter(affected ->
+                        affected.service().map(Words.of(system)::equals).orElse(true))
+                .flatMap(Fault.Affected::node);
+        if (node.isEmpty()) {
+            return;
+        }
+        hasFault.computeIfAbsent(node.get(), any -> new TreeMap<>())
+                .put(seen.nanos(), fault.stage() != FaultStage.HEAL_PROVED);
         if (fault.stage() == FaultStage.INJECTED && DEADLY_FAULTS.contains(fault.kind())) {
-            fault.affected()
-                    .filter(affected ->
-                            affected.service().map(Words.of(system)::equals).orElse(true))
-                    .flatMap(Fault.Affected::node)
-                    .ifPresent(node -> lines.add(new Line(seen.nanos(), node, LoggedEvent.FOLLOWS, "")));
+            // An agent that is killed cannot log that it no longer leads.
+            lines.add(new Line(seen.nanos(), node.get(), LoggedEvent.FOLLOWS, ""));
         }
     }
 
@@ -120,14 +139,26 @@ final class LoggedHistory {
             case MEMBER ->
                 MEMBER.matcher(line.text()).results().forEach(member -> update(view, member.group(2), member.group(1)));
         }
+        Set<String> missed = new TreeSet<>();
         if (!leader.equals(before)) {
-            changes.add(new LeaderChanged(system, leader, leader.map(terms::get), Optional.empty()));
+            if (line.event() == LoggedEvent.MISSES_LEADER) {
+                before.ifPresent(missed::add);
+            }
+            changes.add(leadership());
         }
         boolean counts = leader.map(node::equals).orElse(line.event() == LoggedEvent.MEMBER && raft.containsKey(node));
         if (counts && !view.isEmpty() && !view.equals(members)) {
+            view.forEach((member, status) -> {
+                if (status.equals("failed") && "alive".equals(members.get(member))) {
+                    missed.add(member);
+                }
+            });
             members = Map.copyOf(view);
             changes.add(new MembersChanged(system, members, Optional.empty()));
         }
+        missed.stream()
+                .filter(agent -> hasCrashed(agent, line.nanos()))
+                .forEach(agent -> changes.add(state(agent, State.DOWN)));
         return changes;
     }
 
@@ -149,6 +180,21 @@ final class LoggedHistory {
             case "Leave" -> view.put(member, "left");
             default -> view.remove(member);
         }
+    }
+
+    private LeaderChanged leadership() {
+        return new LeaderChanged(system, leader, leader.map(terms::get), Optional.empty());
+    }
+
+    /** Whether an agent that others miss has died without a fault, as by a crash: its process logs nothing after this time. */
+    private boolean hasCrashed(String node, long nanos) {
+        NavigableMap<Long, Boolean> log = isLastOfProcess.getOrDefault(node, new TreeMap<>());
+        Map.Entry<Long, Boolean> last = log.floorEntry(nanos);
+        Map.Entry<Long, Boolean> fault =
+                hasFault.getOrDefault(node, new TreeMap<>()).floorEntry(nanos);
+        return last != null
+                && (last.getValue() || log.higherKey(nanos) == null)
+                && (fault == null || !fault.getValue());
     }
 
     private NodeState state(String node, State state) {
