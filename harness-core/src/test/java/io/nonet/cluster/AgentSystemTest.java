@@ -9,8 +9,10 @@ import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
+import io.nonet.topology.TopologyException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,11 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentSystemTest {
     private Map<String, String> leaders = Map.of();
     private Map<String, RaftStatistics> rafts = Map.of();
+    private Cluster cluster;
     private AgentSystem system;
 
     @BeforeEach
     void launch(@TempDir Path folder) {
-        system = new TestingSystem(StandingCluster.of(folder, NamedMachine::new));
+        cluster = StandingCluster.of(folder, NamedMachine::new);
+        system = new TestingSystem(cluster);
     }
 
     @Test
@@ -86,6 +90,37 @@ class AgentSystemTest {
         assertThat(system.runsVersion(server, "1.14.3")).isTrue();
         assertThat(system.runsVersion(server, "1.14.3-own-1f0c")).isTrue();
         assertThat(system.runsVersion(server, "1.14.30")).isFalse();
+    }
+
+    @Test
+    void wordsForFollowersStandForDifferentServersThatAnswer() {
+        leaders = Map.of("consul-0", "consul-1", "consul-1", "consul-1", "consul-2", "consul-1");
+        assertThat(resolve("follower:consul,leader:consul", "follower:consul"))
+                .containsExactly("consul-0", "consul-1", "consul-2");
+
+        leaders = Map.of("consul-1", "consul-1", "consul-2", "consul-1");
+        assertThat(resolve("followers:consul")).containsExactly("consul-2");
+        assertThatExceptionOfType(EnvironmentUnusableException.class)
+                .isThrownBy(() -> resolve("follower:consul,follower:consul"));
+    }
+
+    @Test
+    void withoutALeaderOnlyNamesAndRolesResolve() {
+        leaders = Map.of("consul-0", "consul-0");
+        assertThatExceptionOfType(NoAgreedLeaderException.class)
+                .isThrownBy(() -> resolve("leader:consul"))
+                .withMessageContaining("consul-server");
+        assertThat(cluster.nodes("consul-2,consul-server"))
+                .extracting(NodeSpec::name)
+                .containsExactly("consul-2", "consul-0", "consul-1");
+        for (String word : List.of("consul-server", "", "consul-0,", "leader:vault", "datacenter:")) {
+            assertThatExceptionOfType(TopologyException.class).isThrownBy(() -> cluster.node(word));
+        }
+    }
+
+    private List<String> resolve(String... words) {
+        return new NodeResolver(cluster, agent -> system)
+                .resolve(List.of(words)).stream().map(NamedNode::name).toList();
     }
 
     private static RaftStatistics raft(long term, long lastLogIndex, long commitIndex) {
