@@ -26,18 +26,16 @@ class ReplayIT {
         Files.writeString(recorded.resolve("nonet.yaml"), """
                 name: incident-%d
                 drivers: [raw_exec]
-                groups:
-                  consul: {count: 2, runs: [consul-server]}
-                  nomad: {count: 1, runs: [nomad-server, nomad-client]}
+                layout: three
                 """.formatted(
                         ProcessHandle.current().pid()));
         try {
             nonet(0, "up");
-            String survivor = nonet(0, "exec follower:consul -- uname -n");
-            nonet(0, "exec leader:consul -- consul kv put greeting hunter2");
-            nonet(0, "kill leader:consul");
+            String survivor = nonet(0, "exec leader:consul -- uname -n");
+            nonet(0, "exec " + survivor + " -- consul kv put greeting hunter2");
+            nonet(0, "kill followers:consul");
             nonet(0, "exec " + survivor + " -- consul kv get -stale greeting");
-            nonet(0, "restart " + survivor + " --force --no-repair");
+            nonet(0, "restart " + survivor + " consul --force --no-repair");
             nonet(1, "exec " + survivor + " -- consul kv get -stale greeting");
         } finally {
             nonet(0, "down");
