@@ -20,7 +20,7 @@ public final class LaunchedTopology {
 
     private LaunchedTopology() {}
 
-    /** @param mask removes the secrets from the text of a configuration file */
+    /** Saves it; {@code mask} removes the secrets from the text of each configuration file. */
     public static void write(RunFolder run, Topology topology, Addresses addresses, UnaryOperator<String> mask) {
         List<ConfigurationFile> files = topology.configuration().stream()
                 .map(file -> new ConfigurationFile(file.agent(), file.roles(), file.name(), mask.apply(file.text())))

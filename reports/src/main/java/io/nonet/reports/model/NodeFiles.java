@@ -37,7 +37,7 @@ record NodeFiles(Path nodes, TimedObservation<?> first) {
 
     /** Gets the lines of logs. */
     interface Lines {
-        /** @param source such as {@code consul-0/consul} */
+        /** Takes a line of a source such as {@code consul-0/consul}. */
         void add(long nanos, String source, String line);
     }
 

@@ -182,6 +182,8 @@ final class RunLog {
             return new Entry(nanos, Kind.STEP, RUN, "cluster on " + placed.where());
         } else if (seen instanceof StockDifference difference) {
             return new Entry(nanos, Kind.STEP, RUN, Words.describe(difference));
+        } else if (seen instanceof Observation.NodesNamed named) {
+            return new Entry(nanos, Kind.STEP, named.word(), "stands for " + String.join(", ", named.nodes()));
         } else if (seen instanceof Phase phase) {
             return new Entry(nanos, Kind.STEP, "phase", phase.name());
         } else if (seen instanceof Request request) {
