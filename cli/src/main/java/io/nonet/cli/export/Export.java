@@ -22,12 +22,18 @@ import java.util.regex.Pattern;
 public record Export(String text, List<String> notes) {
     private static final Pattern SLOT = Pattern.compile("@([A-Z]+)@");
 
-    /** @throws WrongFileException if the run is not that of a kept cluster, or has no commands */
+    /**
+     * A script for a POSIX shell.
+     *
+     * @throws WrongFileException if the run is not that of a kept cluster, or has no commands
+     */
     public static Export script(Path runFile) {
         return ReplayScript.write(ReplayReader.read(KeptRun.of(runFile)));
     }
 
     /**
+     * A class for JUnit 5.
+     *
      * @param file where the test will be, which decides its class and its package
      * @throws WrongFileException as {@link #script}, and if no class can have this file
      */
