@@ -319,7 +319,7 @@ public class Chaos {
 
     /**
      * The nodes whose links do not match the active faults, in node order. The faults' proofs are out of date there, for example because
-     * a node's Toxiproxy was restarted. {@link #reapply} repairs this.
+     * a node's Toxiproxy was reset. {@link #reapply} repairs this.
      */
     public List<String> adrift() {
         return linkControl.adrift(linkFaults());

@@ -8,6 +8,7 @@ import io.nonet.cluster.Machine;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.Service;
 import io.nonet.cluster.internal.Waiting;
+import io.nonet.observe.internal.WaitNotice;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
@@ -102,11 +103,16 @@ abstract class NodeMechanism extends Mechanism {
      * @param what the condition, such as {@code is gone}; messages put the target before it
      */
     final void await(String what, Callable<Boolean> condition) {
+        WaitNotice notice =
+                new WaitNotice(cluster.timeline(), machine.hostSpeed().stretch(limit));
         try {
             Waiting.await(target + " " + what)
                     .atMost(machine.hostSpeed().stretch(limit))
                     .ignoreExceptionsInstanceOf(MachineException.class)
-                    .until(condition);
+                    .until(() -> {
+                        notice.update("expected that " + target + " " + what);
+                        return condition.call();
+                    });
         } catch (ConditionTimeoutException e) {
             String expected = "Expected within " + machine.hostSpeed().words(limit) + ": " + target + " " + what;
             throw new FaultException(expected + "; it is " + state(), e);

@@ -389,6 +389,11 @@ public class AgentSystem {
         return control.configuration(server);
     }
 
+    /** The voters and their quorum. Also works without a leader: it then tries the links between the servers, which takes seconds. */
+    public Votes votes() {
+        return Quorum.votes(cluster, this);
+    }
+
     /** The health of all servers when the leader last checked it, up to 2 s ago. */
     public AutopilotHealth autopilot() {
         return control.autopilot();

@@ -51,6 +51,14 @@ record Gossip(AgentSystem system, Map<NodeSpec, List<Member>> seen) {
                 .toList();
     }
 
+    /** Whether agents miss each other, although all of them answer and have their nodes' names. */
+    boolean needsJoin() {
+        Set<String> all = Readiness.names(system.gossiping());
+        return seen.size() == all.size()
+                && seen.values().stream().map(Gossip::alive).allMatch(all::containsAll)
+                && !lost().isEmpty();
+    }
+
     String lostInWords() {
         List<NodeSpec> lost = lost();
         return lost.size() > 3 ? lost.size() + " agents" : String.join(", ", Readiness.names(lost));

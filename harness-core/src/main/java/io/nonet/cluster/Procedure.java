@@ -123,7 +123,7 @@ record Procedure(Cluster cluster) {
                 // The limit interrupts a look that is under way, which then says nothing about the cluster.
                 if (!Thread.currentThread().isInterrupted()) {
                     last.set(now);
-                    now.ifPresent(found -> notice.update(() -> found));
+                    now.ifPresent(notice::update);
                 }
                 return now.isEmpty() || isHopeless.getAsBoolean();
             });

@@ -6,11 +6,13 @@ import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Port;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -33,12 +35,33 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
     }
 
     static Quorum of(Cluster cluster, AgentSystem system) {
-        Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
+
         List<RecordedFault> faults = cluster.directory().readFaults();
         // An agent whose disk fails still answers.
         List<NodeSpec> sound = system.servers().stream()
                 .filter(server -> faults.stream().noneMatch(fault -> fault.breaks(server, system.service())))
                 .toList();
+        return measure(cluster, system, sound, voters(system, system.selfDeclaredLeader()));
+    }
+
+    /** A leader steps down when it loses its quorum, so the links matter only without one. */
+    static Votes votes(Cluster cluster, AgentSystem system) {
+        Optional<NodeSpec> leader = system.selfDeclaredLeader();
+        List<String> voters = voters(system, leader);
+        if (leader.isPresent()) {
+            return new Votes(voters, Optional.empty());
+        }
+        Quorum quorum = measure(cluster, system, system.servers(), voters);
+        // A machine that does not answer this host may still vote.
+        boolean isKnown = system.servers().stream()
+                .allMatch(server ->
+                        cluster.findMachine(server).flatMap(Machine::silence).isEmpty());
+        return new Votes(voters, isKnown ? quorum.loss() : Optional.empty());
+    }
+
+    /** @param voters empty if unknown; then all servers count */
+    private static Quorum measure(Cluster cluster, AgentSystem system, List<NodeSpec> sound, List<String> voters) {
+        Port port = system.agent() == Agent.CONSUL ? Port.CONSUL_RPC : Port.NOMAD_RPC;
         Map<String, Set<String>> reached = new HashMap<>();
         Parallel.byItem(sound, server -> Readiness.names(Reachability.from(cluster, server, sound, port)))
                 .forEach((server, others) -> {
@@ -47,25 +70,63 @@ record Quorum(String system, List<String> servers, List<String> voters, Map<Stri
                     }
                 });
         List<String> servers = system.servers().stream().map(NodeSpec::name).toList();
-        return new Quorum(system.agent().title(), servers, voters(system).orElse(servers), reached);
+        return new Quorum(system.agent().title(), servers, voters.isEmpty() ? servers : voters, reached);
     }
 
-    /** According to the leader, or else to any server that answers; empty if none tells. */
-    static Optional<List<String>> voters(AgentSystem system) {
+    /**
+     * According to the leader, or else to the server with the longest log: one that was away does not know that it has lost its vote. Empty if none tells.
+     */
+    private static List<String> voters(AgentSystem system, Optional<NodeSpec> leader) {
+        if (leader.isPresent()) {
+            return votersKnownTo(system, leader.get());
+        }
+        Map<NodeSpec, List<String>> views = Parallel.byItem(
+                system.servers(), server -> system.answers(server) ? votersKnownTo(system, server) : List.of());
+        views.values().removeIf(List::isEmpty);
+        if (Set.copyOf(views.values()).size() > 1) {
+            Map<NodeSpec, Long> logs = Parallel.byItem(
+                    List.copyOf(views.keySet()),
+                    server -> ask(() -> system.raft(server).lastLogIndex(), 0L));
+            views.keySet()
+                    .retainAll(Set.of(Collections.max(logs.entrySet(), Map.Entry.comparingByValue())
+                            .getKey()));
+        }
+        return views.values().stream().findFirst().orElse(List.of());
+    }
+
+    private static List<String> votersKnownTo(AgentSystem system, NodeSpec server) {
+        return ask(() -> system.configuration(server).servers(), List.<RaftServer>of()).stream()
+                .filter(RaftServer::voter)
+                .map(peer -> system.serverAt(peer.address()).map(NodeSpec::name).orElse(peer.address()))
+                .sorted()
+                .toList();
+    }
+
+    private static <T> T ask(Supplier<T> call, T ifItFails) {
         try {
-            return system.selfDeclaredLeader()
-                    .or(() -> system.servers().stream().filter(system::answers).findFirst())
-                    .map(asked -> system.configuration(asked).servers().stream()
-                            .filter(RaftServer::voter)
-                            .map(peer -> system.serverAt(peer.address())
-                                    .map(NodeSpec::name)
-                                    .orElse(peer.address()))
-                            .toList())
-                    .filter(voters -> !voters.isEmpty());
+            return call.get();
         } catch (ClientException e) {
             e.throwIfIncompleteAnswer();
+            return ifItFails;
+        }
+    }
+
+    /** Why it does not hold, with the servers that are missing; empty if it holds. */
+    Optional<String> loss() {
+        if (holds()) {
             return Optional.empty();
         }
+        long together = together(voters, Set.of());
+        List<String> working = voters.stream().filter(reached::containsKey).toList();
+        return Optional.of("%s has no leader and no quorum: it needs %d of its %d voters together, and has %d."
+                        .formatted(system, voters.size() / 2 + 1, voters.size(), together)
+                + listed("Down", without(voters, working))
+                + (working.size() > together ? listed("Divided by the network", working) : "")
+                + listed("Without a vote", without(servers, voters)));
+    }
+
+    private static String listed(String heading, List<String> names) {
+        return names.isEmpty() ? "" : " " + heading + ": " + String.join(", ", names) + ".";
     }
 
     boolean holds() {

@@ -201,6 +201,11 @@ public final class Readiness {
         }
     }
 
+    /** Whether running agents have lost each other in gossip, which the joins of {@link #recover} put right. */
+    public boolean needsJoin() {
+        return systems.stream().map(Gossip::of).anyMatch(Gossip::needsJoin);
+    }
+
     /** The problems that no wait ends. */
     private List<String> needingRepair() {
         return lastProblems.stream().allMatch(NomadControl::isOfDrain) ? lastProblems : halted();
@@ -286,7 +291,7 @@ public final class Readiness {
                         lastProblems = messages(failing);
                         recordWait();
                         if (!failing.isEmpty()) {
-                            notice.update(this::awaited);
+                            notice.update(awaited());
                             help.run();
                         }
                         return failing.isEmpty();

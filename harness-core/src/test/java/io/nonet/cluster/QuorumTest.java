@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,16 +48,41 @@ class QuorumTest {
             String away,
             Absence absence,
             boolean isRefused) {
+        Quorum quorum = quorum(servers, voters, together);
+
+        assertThat(quorum.lossBy(Set.copyOf(letters(away)), absence).isPresent())
+                .as(name)
+                .isEqualTo(isRefused);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                         | servers | voters | together | what the loss names
+            one of three is off            | abc     | abc    | ab       |
+            two of three are off           | abc     | abc    | a        | Down: b, c.
+            one is off and one has no vote | abc     | ab     | ac       | Down: b. Without a vote: c.
+            only the last voter is left    | abc     | a      | a        |
+            no side has a majority         | abcde   | abcde  | ab cd e  | network: a, b, c, d, e.
+            a bridge joins the sides       | abc     | abc    | ab bc    |
+            two voters were replaced       | ade     | abc    | ade      | Down: b, c. Without a vote: d, e.
+            """)
+    void countsVotersThatWorkTogether(
+            String name, String servers, String voters, String together, @Nullable String named) {
+        Optional<String> loss = quorum(servers, voters, together).loss();
+        if (named == null) {
+            assertThat(loss).as(name).isEmpty();
+        } else {
+            assertThat(loss).as(name).get().asString().endsWith(named);
+        }
+    }
+
+    private static Quorum quorum(String servers, String voters, String together) {
         Map<String, Set<String>> reached = new HashMap<>();
         for (String side : together.split(" ", -1)) {
             letters(side).forEach(one -> reached.computeIfAbsent(one, any -> new HashSet<>())
                     .addAll(letters(side)));
         }
-        Quorum quorum = new Quorum("Nomad", letters(servers), letters(voters), reached);
-
-        assertThat(quorum.lossBy(Set.copyOf(letters(away)), absence).isPresent())
-                .as(name)
-                .isEqualTo(isRefused);
+        return new Quorum("Nomad", letters(servers), letters(voters), reached);
     }
 
     private static List<String> letters(String word) {

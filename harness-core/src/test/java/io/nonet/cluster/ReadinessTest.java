@@ -9,6 +9,7 @@ import io.nonet.client.ServerHealth;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.testing.PartialMachine;
 import io.nonet.cluster.testing.StandingCluster;
+import io.nonet.observe.Observation.Step;
 import io.nonet.observe.Timeline;
 import io.nonet.observe.internal.Help;
 import io.nonet.topology.Agent;
@@ -184,6 +185,31 @@ class ReadinessTest {
 
         assertThat(joined.contains("consul-2>consul-0")).isEqualTo(helps);
         assertThat(Help.wasGivenSince(cluster.timeline(), 0)).isEqualTo(helps);
+    }
+
+    @Test
+    void namesARenamedMemberOnce() {
+        List<String> renamed = List.of("consul-0", "consul-1", "other");
+        seen = Map.of("consul-0", renamed, "consul-1", renamed, "consul-2", renamed);
+
+        assertThat(Readiness.gossipProblems(system)).singleElement().asString().contains("consul-2", "other");
+        assertThat(Gossip.of(system).needsJoin()).isFalse();
+    }
+
+    @Test
+    void withoutRepairNobodyJoinsAndTheRunSaysSoOnce() {
+        seen = Map.of("consul-0", List.of("consul-0"), "consul-1", ALL, "consul-2", ALL);
+        cluster.disableRepair();
+        RecoveryHelp help = new RecoveryHelp(cluster, Duration.ZERO);
+
+        help.rejoin(List.of(system));
+        help.rejoin(List.of(system));
+
+        assertThat(Gossip.of(system).needsJoin()).isTrue();
+        assertThat(joined).isEmpty();
+        assertThat(cluster.timeline().snapshot().values(Step.class))
+                .extracting(Step::id)
+                .containsExactly(Optional.of(Help.LEFT_OUT_ID));
     }
 
     @Test

@@ -131,21 +131,25 @@ public final class LinkControl {
             if (!state.delays().equals(was.delays())) {
                 changes.add(setDelays(node, state));
             }
+            if (!state.equals(was)) {
+                changes.add(save(node, state));
+            }
         });
         Parallel.run(changes);
     }
 
     /**
-     * Applies faults to the links of a machine that was just started, because machines start without faults.
+     * Applies faults to the links of a machine that was just started. It starts with those that it has saved, but a droplet misses
+     * the changes while it is off.
      *
      * @throws LinkException if they cannot be changed
      */
     public void restore(NodeSpec node, Map<String, LinkFault> faults) {
         NodeState state = requireNonNull(desired(faults).get(node));
-        // Commands first: their duration shows the machine's speed, which sets the time limit for its Toxiproxy.
-        Parallel.run(List.of(setRules(node, state), setDelays(node, state)));
+        // A command first: its duration shows the machine's speed, which sets the time limit for its Toxiproxy.
+        save(node, state).run();
         awaitToxiproxy(cluster.machine(node), "after the start of its machine");
-        setProxies(node, state).run();
+        Parallel.run(List.of(setProxies(node, state), setRules(node, state), setDelays(node, state)));
     }
 
     /**
@@ -156,13 +160,13 @@ public final class LinkControl {
     public void force(Map<String, LinkFault> faults) {
         List<Runnable> changes = new ArrayList<>();
         desired(faults)
-                .forEach((node, state) -> changes.addAll(
-                        List.of(setProxies(node, state), setRules(node, state), setDelays(node, state))));
+                .forEach((node, state) -> changes.addAll(List.of(
+                        setProxies(node, state), setRules(node, state), setDelays(node, state), save(node, state))));
         Parallel.run(changes);
     }
 
     /**
-     * The nodes whose links do not match these faults, in node order, for example because Toxiproxy was restarted or does not answer. Skips
+     * The nodes whose links do not match these faults, in node order, for example because Toxiproxy was reset or does not answer. Skips
      * machines that are down.
      */
     public List<String> adrift(Map<String, LinkFault> faults) {
@@ -177,7 +181,7 @@ public final class LinkControl {
     }
 
     /**
-     * Whether a Toxiproxy that enforces a fault no longer does, as after its restart. Unlike {@link #adrift} it runs no command, so it takes
+     * Whether a Toxiproxy that enforces a fault no longer does, as after a reset by hand. Unlike {@link #adrift} it runs no command, so it takes
      * only milliseconds if they answer. Skips those that do not.
      *
      * @param with all faults, by id
@@ -220,7 +224,7 @@ public final class LinkControl {
         }
     }
 
-    /** If Toxiproxy fails or hangs, restarts it, which also removes its toxics, and tries once more. */
+    /** If Toxiproxy fails or hangs, restarts it, and tries once more. */
     private Runnable setProxies(NodeSpec node, NodeState state) {
         return ifUp(node, machine -> {
             Toxiproxy toxiproxy = new Toxiproxy(machine);
@@ -254,6 +258,10 @@ public final class LinkControl {
         }
     }
 
+    private Runnable save(NodeSpec node, NodeState state) {
+        return ifUp(node, machine -> SavedFaults.save(machine, state));
+    }
+
     private Runnable setRules(NodeSpec node, NodeState state) {
         return ifUp(node, machine -> run(machine, List.of("nft", table(state)), "loads its packet filter rules"));
     }
@@ -277,14 +285,16 @@ public final class LinkControl {
 
     /** Netem delays the datagrams that the rules assign to its classes. It does not delay TCP, because Toxiproxy does. */
     private Runnable setDelays(NodeSpec node, NodeState state) {
-        return ifUp(node, machine -> {
-            List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/delay", machine.address()));
-            command.addAll(state.delays());
-            run(machine, command, "delays its datagrams");
-        });
+        return ifUp(node, machine -> run(machine, delayCommand(machine, state), "delays its datagrams"));
     }
 
-    private static void run(Machine machine, List<String> command, String what) {
+    static List<String> delayCommand(Machine machine, NodeState state) {
+        List<String> command = new ArrayList<>(List.of("/usr/local/lib/nonet/delay", machine.address()));
+        command.addAll(state.delays());
+        return command;
+    }
+
+    static void run(Machine machine, List<String> command, String what) {
         ExecResult result = machine.exec(COMMAND, command);
         if (!result.succeeded()) {
             throw new LinkException(machine.node().name(), "the command that " + what + " " + result.ending(), null);

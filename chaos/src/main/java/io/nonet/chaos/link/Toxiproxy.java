@@ -118,7 +118,11 @@ record Toxiproxy(Machine machine) {
         }
     }
 
-    private static String path(Proxy proxy) {
+    static String json(Object body) {
+        return MAPPER.valueToTree(body).toString();
+    }
+
+    static String path(Proxy proxy) {
         // "consul-0>consul-1:8300"
         return "/proxies/" + proxy.name().replace(">", "%3E");
     }

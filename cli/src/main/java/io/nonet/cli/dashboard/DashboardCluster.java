@@ -27,6 +27,8 @@ import io.nonet.client.nomad.Allocation;
 import io.nonet.client.nomad.NomadClient;
 import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NamedNode;
+import io.nonet.cluster.Votes;
+import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.TopologyException;
 import java.time.Duration;
@@ -66,6 +68,8 @@ final class DashboardCluster implements AutoCloseable {
     /** Why the cluster was not ready at the last complete check. During a fault such a check takes long, since agents answer late. */
     private volatile List<String> readinessProblems = List.of();
 
+    private volatile List<String> lostQuorums = List.of();
+
     private volatile Instant lostFaultsAskedAt = Instant.EPOCH;
 
     DashboardCluster(FaultyCluster cluster) {
@@ -88,6 +92,8 @@ final class DashboardCluster implements AutoCloseable {
                 () -> nodes(ClusterStatus.nodes(cluster.cluster())),
                 "readiness",
                 this::readiness,
+                "votes",
+                this::votes,
                 "allocations",
                 this::allocations,
                 "services",
@@ -155,9 +161,19 @@ final class DashboardCluster implements AutoCloseable {
         if (nodes.stream().allMatch(ClusterStatus.NodeStatus::up)) {
             problems.addAll(readinessProblems);
         }
+        problems.addAll(lostQuorums);
         json.put("ready", problems.isEmpty());
         problems.forEach(json.putArray("problems")::add);
         return json.put("seenAt", cluster.context().clock().instant().toString());
+    }
+
+    private ObjectNode votes() {
+        Map<Agent, Votes> votes = ClusterStatus.votes(cluster.cluster());
+        lostQuorums = ClusterStatus.lostQuorums(cluster.cluster(), votes);
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode voters = json.putObject("voters");
+        votes.forEach((agent, own) -> own.voters().forEach(voters.putArray(agent.label())::add));
+        return json;
     }
 
     private ObjectNode readiness() {

@@ -36,7 +36,7 @@ public final class FaultsCommand extends ClusterCommand {
     @Option(
             names = "--reapply",
             description = "First restore network faults that nodes have lost, for example because a node's Toxiproxy"
-                    + " was restarted.")
+                    + " was reset by hand.")
     private boolean reapply;
 
     @Override

@@ -5,10 +5,12 @@ import static io.nonet.cli.command.CliCommand.ClusterCommand.nameOption;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.nonet.chaos.ActiveFault;
 import io.nonet.chaos.Chaos;
 import io.nonet.cli.command.CliContext;
 import io.nonet.cli.command.HumanText;
 import io.nonet.cli.command.Table;
+import io.nonet.cli.fault.FaultsCommand;
 import io.nonet.client.ClientException;
 import io.nonet.client.nomad.NodeStub;
 import io.nonet.cluster.AgentSystem;
@@ -21,24 +23,25 @@ import io.nonet.cluster.MachineException;
 import io.nonet.cluster.NoAgreedLeaderException;
 import io.nonet.cluster.Parallel;
 import io.nonet.cluster.ProvisionedCluster;
-import io.nonet.cluster.ServiceControl;
 import io.nonet.cluster.UnfinishedOperation;
-import io.nonet.cluster.internal.Patience;
+import io.nonet.cluster.Votes;
 import io.nonet.observe.Timeline;
 import io.nonet.topology.Agent;
 import io.nonet.topology.NodeSpec;
 import io.nonet.topology.Topology;
+import io.nonet.topology.TopologyException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -49,13 +52,17 @@ import java.util.stream.Collectors;
  * @param nodes all nodes, in the topology's order
  * @param expires when the certificates expire; empty if unknown
  * @param vault empty if the cluster has none, or its machine is down
+ * @param voters see {@link Votes#voters}
+ * @param warnings about active faults that no longer hold
  */
 public record ClusterStatus(
         Topology topology,
         List<String> problems,
         List<NodeStatus> nodes,
         Optional<Instant> expires,
-        Optional<AgentStatus> vault) {
+        Optional<AgentStatus> vault,
+        Map<Agent, List<String>> voters,
+        List<String> warnings) {
     private static final String UNKNOWN = "unknown";
     private static final String SILENT = "no answer";
     /** The statuses of working agents: of a member of the gossip pool, and of a Nomad client. */
@@ -124,21 +131,31 @@ public record ClusterStatus(
             hasCertificate = false;
             problems.add(String.valueOf(e.getMessage()));
         }
-        List<NodeStatus> nodes = nodes(cluster, up, hasCertificate);
+
+        Map<Agent, Votes> votes = new EnumMap<>(Agent.class);
+        List<NodeStatus> nodes = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        if (hasCertificate && found.complete() && !up.isEmpty()) {
+            // At the same time, since each waits for the agents that are frozen or cut off.
+            Parallel.run(List.of(
+                    () -> nodes.addAll(nodes(cluster, up, true)),
+                    () -> votes.putAll(votes(cluster)),
+                    () -> warnings.addAll(lostFaults(cluster))));
+        } else {
+            nodes.addAll(nodes(cluster, up, hasCertificate));
+        }
+        List<String> lostQuorums = lostQuorums(cluster, votes);
+
         // If an agent is silent, the readiness check only finds that not all agents name a leader, which reads as if
         // there were none.
-        if (problems.isEmpty() && nodes.stream().noneMatch(ClusterStatus::hasSilentAgent)) {
+        boolean allAnswer = problems.isEmpty() && nodes.stream().noneMatch(ClusterStatus::hasSilentAgent);
+        if (allAnswer && lostQuorums.isEmpty()) {
             problems.addAll(cluster.readiness().problems());
         }
         if (problems.isEmpty()) {
             problems.addAll(problems(nodes));
         }
-        if (found.complete() && !up.isEmpty()) {
-            for (AgentSystem system : cluster.systems()) {
-                lostQuorum(name, system.agent(), nodes, server -> runs(cluster, system, server))
-                        .ifPresent(problems::add);
-            }
-        }
+        problems.addAll(lostQuorums);
         for (UnfinishedOperation operation : cluster.operations().unfinished()) {
             problems.add(
                     operation.isRunning()
@@ -152,8 +169,7 @@ public record ClusterStatus(
             int faults = Chaos.on(cluster).active().size();
             if (faults > 0) {
                 problems.add(HumanText.count(faults, "active fault") + "; see ./nonet faults" + nameOption(name) + ".");
-            } else if (problems.stream()
-                    .anyMatch(problem -> problem.contains(" members alive") || problem.endsWith("found leaving"))) {
+            } else if (allAnswer && cluster.readiness().needsJoin()) {
                 problems.add("Gossip may not mend this by itself. ./nonet heal --wait" + nameOption(name)
                         + " makes the agents join again.");
             }
@@ -163,7 +179,41 @@ public record ClusterStatus(
                 problems,
                 nodes,
                 found.lease().map(Lease::expires),
-                vault(cluster, up, hasCertificate));
+                vault(cluster, up, hasCertificate),
+                voters(votes),
+                warnings);
+    }
+
+    /** The votes in Consul and Nomad, in this order. */
+    public static Map<Agent, Votes> votes(Cluster cluster) {
+        Map<Agent, Votes> votes = new EnumMap<>(Agent.class);
+        Parallel.byItem(cluster.systems(), AgentSystem::votes).forEach((system, own) -> votes.put(system.agent(), own));
+        return votes;
+    }
+
+    private static Map<Agent, List<String>> voters(Map<Agent, Votes> votes) {
+        Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
+        votes.forEach((agent, own) -> voters.put(agent, own.voters()));
+        return voters;
+    }
+
+    /** Says of each system that cannot elect a leader why that is, and what to do. */
+    public static List<String> lostQuorums(Cluster cluster, Map<Agent, Votes> votes) {
+        return votes.values().stream()
+                .flatMap(own -> own.lostQuorum().stream())
+                .map(loss -> loss + " Bring the voters back with ./nonet heal" + nameOption(cluster.name())
+                        + ", or see \"A lost quorum\" in docs/operations.md.")
+                .toList();
+    }
+
+    private static List<String> lostFaults(Cluster cluster) {
+        Chaos chaos = Chaos.on(cluster);
+        List<ActiveFault> active = chaos.active();
+        try {
+            return active.isEmpty() ? List.of() : FaultsCommand.warnings(chaos.adrift(), chaos.drifts(active));
+        } catch (MachineException | TopologyException e) {
+            return List.of("Cannot check whether the faults are still in place: " + e.getMessage());
+        }
     }
 
     private static Optional<AgentStatus> vault(Cluster cluster, List<NodeSpec> up, boolean hasCertificate) {
@@ -188,48 +238,23 @@ public record ClusterStatus(
         return agent.filter(found -> found.status().equals(SILENT)).isPresent();
     }
 
-    /**
-     * Says that too few servers of Consul or Nomad are up to elect a leader, and what to do; empty if enough are.
-     *
-     * @param runs whether a server that does not answer runs nevertheless: it may be cut off from this host only
-     */
-    static Optional<String> lostQuorum(String name, Agent agent, List<NodeStatus> nodes, Predicate<NodeSpec> runs) {
-        List<NodeStatus> servers =
-                nodes.stream().filter(node -> node.spec().is(agent.servers())).toList();
-        List<String> off = servers.stream()
-                .filter(node -> node.isDown()
-                        || (isSilent(agent == Agent.CONSUL ? node.consul() : node.nomad()) && !runs.test(node.spec())))
-                .map(node -> node.spec().name())
-                .toList();
-        int up = servers.size() - off.size();
-        int needed = servers.size() / 2 + 1;
-        if (servers.isEmpty() || up >= needed) {
-            return Optional.empty();
-        }
-        return Optional.of(agent.title() + " has no leader and no quorum: " + up + " of "
-                + HumanText.count(servers.size(), "server") + (up == 1 ? " is" : " are") + " up, and it needs " + needed
-                + ". Bring back " + String.join(", ", off) + " with ./nonet heal" + nameOption(name) + ".");
-    }
-
-    /** Whether the agent on a node has a process that is not frozen, or may have one. */
-    private static boolean runs(Cluster cluster, AgentSystem system, NodeSpec node) {
-        try {
-            ServiceControl services = cluster.machine(node).services();
-            return services.isRunning(system.service()) && !services.isPaused(system.service());
-        } catch (MachineException e) {
-            return Patience.isTimeout(e);
-        }
-    }
-
     /** The status of a cluster that has just become ready, so all its machines are up. */
     public static ClusterStatus ofReady(Cluster cluster, Instant expires) {
         List<NodeStatus> nodes = nodes(cluster, cluster.topology().nodes(), true);
+        // It is ready only if all servers vote.
+        Map<Agent, List<String>> voters = new EnumMap<>(Agent.class);
+        cluster.systems()
+                .forEach(system -> voters.put(
+                        system.agent(),
+                        system.servers().stream().map(NodeSpec::name).toList()));
         return new ClusterStatus(
                 cluster.topology(),
                 List.of(),
                 nodes,
                 Optional.of(expires),
-                vault(cluster, cluster.topology().nodes(), true));
+                vault(cluster, cluster.topology().nodes(), true),
+                voters,
+                List.of());
     }
 
     /** The status of all nodes of a cluster. */
@@ -322,13 +347,15 @@ public record ClusterStatus(
     /** Why a cluster with these nodes is not ready, one sentence each; empty if nothing is wrong with them. */
     public static List<String> problems(List<NodeStatus> nodes) {
         List<String> problems = new ArrayList<>();
+        Map<String, List<String>> nodesByProblem = new LinkedHashMap<>();
         for (NodeStatus node : nodes) {
             if (!node.up()) {
                 problems.add(notUp(node.spec(), node.silence()));
             }
-            node.consul().ifPresent(agent -> problem(node, "Consul", agent, problems));
-            node.nomad().ifPresent(agent -> problem(node, "Nomad", agent, problems));
+            node.consul().ifPresent(agent -> problem(node, "Consul", agent, nodesByProblem));
+            node.nomad().ifPresent(agent -> problem(node, "Nomad", agent, nodesByProblem));
         }
+        nodesByProblem.forEach((problem, names) -> problems.add(String.join(", ", names) + ": " + problem));
         return problems;
     }
 
@@ -342,10 +369,14 @@ public record ClusterStatus(
         return cluster.findMachine(node).flatMap(Machine::silence);
     }
 
-    private static void problem(NodeStatus node, String system, AgentStatus agent, List<String> problems) {
+    private static void problem(
+            NodeStatus node, String system, AgentStatus agent, Map<String, List<String>> nodesByProblem) {
         if (!HEALTHY.contains(agent.status())) {
-            problems.add(
-                    node.spec().name() + ": expected the " + system + " agent to be alive, found " + agent.status());
+            nodesByProblem
+                    .computeIfAbsent(
+                            "expected the " + system + " agent to be alive, found " + agent.status(),
+                            problem -> new ArrayList<>())
+                    .add(node.spec().name());
         }
     }
 
@@ -384,6 +415,7 @@ public record ClusterStatus(
         }
         List<String> lines = new ArrayList<>(table.lines());
         lines.add("");
+        voters.forEach((agent, names) -> lines.add(votersLine(agent, names)));
         lines.add(
                 throughSsh
                         ? "The agents are reached through SSH; nonet env opens tunnels to them."
@@ -415,6 +447,7 @@ public record ClusterStatus(
                                         .map(found -> ", at " + found.url())
                                         .orElse("") + "; nonet env sets its root token."));
         lines.add("Versions: " + HumanText.versions(topology) + ".");
+        warnings.forEach(warning -> lines.add("Warning: " + warning));
         lines.add("Cluster " + name() + (ready() ? " is ready" : " is not ready")
                 + expires.map(end -> "; it " + HumanText.expiry(end, now)).orElse("")
                 + (ready() ? "." : ":"));
@@ -422,11 +455,24 @@ public record ClusterStatus(
         return lines;
     }
 
+    private String votersLine(Agent agent, List<String> names) {
+        if (names.isEmpty()) {
+            return agent.title() + "'s voters: unknown.";
+        }
+        List<String> others = topology.nodes(agent.servers()).stream()
+                .map(NodeSpec::name)
+                .filter(server -> !names.contains(server))
+                .toList();
+        return agent.title() + "'s voters: " + String.join(", ", names)
+                + (others.isEmpty() ? "" : "; without a vote: " + String.join(", ", others)) + ".";
+    }
+
     /**
      * The status as JSON.
      *
      * <pre>{@code
      * {"cluster": "nonet", "ready": true, "problems": [], "expires": "2030-01-01T00:00:00Z" or null,
+     *  "voters": {"consul": ["consul-0", …], "nomad": [] if unknown}, "warnings": [],
      *  "versions": {"consul": "1.14.3", "nomad": "1.4.3, nomad-server=1.6.1"},
      *  "acl": false, "plainApi": false, "offline": false, "datacenters": {"dc1": ["consul-0", …]},
      *  "connect": false, "vault": {"node": "nomad-server-0", "version": "1.13.2", "status": "active", "url": "https://…"} or null,
@@ -452,6 +498,10 @@ public record ClusterStatus(
         for (String datacenter : topology.datacenters()) {
             topology.nodesIn(datacenter).stream().map(NodeSpec::name).forEach(datacenters.putArray(datacenter)::add);
         }
+        ObjectNode voting = json.putObject("voters");
+        topology.agents()
+                .forEach(agent -> voters.getOrDefault(agent, List.of()).forEach(voting.putArray(agent.label())::add));
+        warnings.forEach(json.putArray("warnings")::add);
         json.set("nodes", json(nodes));
         return json;
     }

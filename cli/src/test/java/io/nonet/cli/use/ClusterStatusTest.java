@@ -13,6 +13,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,7 @@ class ClusterStatusTest {
                         "nomad-client-0  nomad-client   10.64.0.12  up       alive          1001  ready  1002",
                         "nomad-client-1  nomad-client   -           down     -              -     -      -",
                         "",
+                        "Consul's voters: consul-0, consul-1; without a vote: consul-2.",
                         "The agents listen on https://127.0.0.1:PORT, and require the operator's certificate.",
                         "Versions: Consul 1.14.3 and Nomad 1.6.3, nomad-client-0=1.5.6.",
                         "Cluster x is ready; it expires in 1 h 0 min.");
@@ -58,37 +60,17 @@ class ClusterStatusTest {
     }
 
     @Test
-    void twoOfThreeServersOffHaveNoQuorum() {
-        assertThat(ClusterStatus.lostQuorum(
-                        "x", Agent.CONSUL, servers(Agent.CONSUL, "alive", "off", "off"), any -> true))
-                .contains("Consul has no leader and no quorum: 1 of 3 servers is up, and it needs 2."
-                        + " Bring back s1, s2 with ./nonet heal --name x.");
-        assertThat(ClusterStatus.lostQuorum(
-                        "x", Agent.NOMAD, servers(Agent.NOMAD, "no answer", "off", "alive"), any -> false))
-                .contains("Nomad has no leader and no quorum: 1 of 3 servers is up, and it needs 2."
-                        + " Bring back s0, s1 with ./nonet heal --name x.");
+    void saysOnceWhatIsWrongWithSeveralAgents() {
+        assertThat(ClusterStatus.problems(servers(Agent.CONSUL, "alive", "failed", "failed")))
+                .singleElement()
+                .asString()
+                .contains("s1", "s2");
     }
 
     @Test
-    void oneOfThreeServersOffLeavesAQuorum() {
-        assertThat(ClusterStatus.lostQuorum(
-                        "x", Agent.CONSUL, servers(Agent.CONSUL, "alive", "alive", "off"), any -> false))
-                .isEmpty();
-    }
-
-    @Test
-    void serversThatAreCutOffFromTheHostStillCount() {
-        List<NodeStatus> servers = servers(Agent.CONSUL, "alive", "no answer", "no answer");
-
-        assertThat(ClusterStatus.lostQuorum("x", Agent.CONSUL, servers, any -> true))
-                .isEmpty();
-    }
-
-    @Test
-    void silentMachinesAreNotCalledDownAndCostNoQuorum() {
+    void silentMachinesAreNotCalledDown() {
         List<NodeStatus> servers = servers(Agent.CONSUL, "alive", "silent", "silent");
-        assertThat(ClusterStatus.lostQuorum("x", Agent.CONSUL, servers, any -> false))
-                .isEmpty();
+
         assertThat(ClusterStatus.problems(servers))
                 .hasSize(2)
                 .doesNotContainAnyElementsOf(ClusterStatus.problems(servers(Agent.CONSUL, "alive", "off", "off")));
@@ -141,7 +123,9 @@ class ClusterStatusTest {
                                 Optional.empty(),
                                 Optional.empty())),
                 Optional.of(NOW.plusSeconds(3600)),
-                Optional.empty());
+                Optional.empty(),
+                Map.of(Agent.CONSUL, List.of("consul-0", "consul-1")),
+                List.of());
     }
 
     private static AgentStatus agent(int port, boolean leader, String status) {

@@ -3,7 +3,6 @@ package io.nonet.observe.internal;
 import io.nonet.observe.Observation.LogLine;
 import io.nonet.observe.Timeline;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /** Tells the user of one long wait what it is for. Not thread-safe. */
 public final class WaitNotice {
@@ -23,14 +22,14 @@ public final class WaitNotice {
         this.lastNotice = start;
     }
 
-    /** Call it after each check that has failed. It records the problem every 15 s. */
-    public void update(Supplier<String> problem) {
+    /** Call it at each check. It records the problem every 15 s. */
+    public void update(String problem) {
         if (timeline.since(lastNotice).compareTo(INTERVAL) >= 0) {
             lastNotice = timeline.nanos();
             timeline.record(new LogLine(
                     "nonet",
                     "wait",
-                    problem.get() + " (" + timeline.since(start).toSeconds() + " s of " + limit.toSeconds() + " s)"));
+                    problem + " (" + timeline.since(start).toSeconds() + " s of " + limit.toSeconds() + " s)"));
         }
     }
 }

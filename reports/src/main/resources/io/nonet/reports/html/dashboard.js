@@ -36,26 +36,28 @@
   at('heal-all').dataset.order = JSON.stringify({ action: 'heal-all' });
 
   const good = ['alive', 'ready'];
-  const agent = (node, service, seen) => {
+  const agent = (node, service, voters) => {
+    const seen = node[service];
     const line = make('div', '', 'agent');
     const well = seen && good.includes(seen.status);
     line.append(make('b', service), make('span', seen ? seen.status : 'down', well ? 'well' : 'unwell'));
     if (seen && seen.leader) { line.append(make('span', 'leader', 'leads')); }
+    if (node.runs.includes(`${service}-server`) && voters.length && !voters.includes(node.name)) { line.append(make('span', 'no vote', 'unwell')); }
     const tools = make('span', '', 'do');
-    tools.append(button('Pause', { action: 'pause', node, service }), button('Kill', { action: 'kill', node, service }));
+    tools.append(button('Pause', { action: 'pause', node: node.name, service }), button('Kill', { action: 'kill', node: node.name, service }));
     line.append(tools);
     return line;
   };
   const hasConsul = node => node.runs.some(name => name.startsWith('consul'));
-  const card = (node, running) => {
+  const card = (node, voters, running) => {
     const box = make('article', '', node.up ? 'card' : 'card off');
     const head = make('div', '', 'agent');
     const tools = make('span', '', 'do');
     tools.append(button('Cut off', { action: 'isolate', node: node.name }), button('Power off', { action: 'power-off', node: node.name }));
     head.append(make('h3', node.name), make('span', node.up ? '' : 'powered off', 'unwell'), tools);
     box.append(head);
-    if (hasConsul(node)) { box.append(agent(node.name, 'consul', node.consul)); }
-    if (node.role !== 'consul-server') { box.append(agent(node.name, 'nomad', node.nomad)); }
+    if (hasConsul(node)) { box.append(agent(node, 'consul', voters.consul || [])); }
+    if (node.role !== 'consul-server') { box.append(agent(node, 'nomad', voters.nomad || [])); }
     if (node.role === 'nomad-client') { box.append(make('div', `${running} running`, 'count')); }
     return box;
   };
@@ -70,7 +72,7 @@
   };
   const leader = (state, service) => state.nodes.filter(node => node[service] && node[service].leader).map(node => node.name).join(', ') || 'none';
   // The server checks each part of the cluster separately, so some may be unknown yet.
-  const nothing = { problems: [], nodes: [], allocations: [], services: [], faults: [], lost: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
+  const nothing = { problems: [], nodes: [], voters: {}, allocations: [], services: [], faults: [], lost: [], busy: [], said: [], seenAt: '', readySeenAt: '' };
   // While agents do not answer, the readiness check takes long.
   const asOf = state => (Date.parse(state.seenAt) - Date.parse(state.readySeenAt) > 3000 ? `, as of ${state.readySeenAt.slice(11, 19)}` : '');
   const show = news => {
@@ -96,7 +98,7 @@
         button('Heal', { action: 'heal', id: fault.id }));
       return line;
     }));
-    put('nodes', state.nodes.map(node => card(node, running.filter(each => each.node === node.name).length)));
+    put('nodes', state.nodes.map(node => card(node, state.voters, running.filter(each => each.node === node.name).length)));
     put('caller', [new Option('everybody', '*'), ...state.services.map(service => new Option(service, `service:${service}`))]);
     put('services', state.services.length === 0 ? [make('p', 'No job has a service.', 'empty')] : state.services.map(service => {
       const line = make('div', '', 'agent');

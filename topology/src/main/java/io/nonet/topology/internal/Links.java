@@ -18,10 +18,29 @@ import java.util.stream.Collectors;
  * <p>The filter takes everything for the host that reaches the node's address from the cluster's network, and from
  * none of its nodes. That includes helper containers.
  */
-final class Links implements Component {
+public final class Links implements Component {
     static final String NAME = "link";
     /** The service loads them before any agent starts. */
     static final String RULES = "/etc/nonet/link/rules.nft";
+
+    /** A script that gives the links their faults again. The service runs it, if it exists, just before it becomes Toxiproxy. */
+    public static final String FAULTS = "/etc/nonet/link/faults.sh";
+
+    /** Exists once the service has started since the machine did. */
+    public static final String STARTED = "/run/nonet-link-started";
+
+    /** Replaces the script of the machine image. */
+    private static final String RUN = """
+            #!/bin/sh
+            exec 2>&1
+            nft -f %1$s || exit 1
+            [ ! -e %2$s ] || . %2$s
+            : >%3$s
+            export LOG_LEVEL=info
+            exec chpst -u toxiproxy /usr/local/bin/toxiproxy-server -host 0.0.0.0 -port %4$s -config /etc/nonet/link/toxiproxy.json
+            """.formatted(RULES, FAULTS, STARTED, Port.TOXIPROXY_CONTROL.number());
+
+    Links() {}
 
     @Override
     public String name() {
@@ -48,6 +67,7 @@ final class Links implements Component {
     public void write(NodeFiles files) {
         files.file("/etc/nonet/link/toxiproxy.json", proxies(files), NodeFiles.PUBLIC);
         files.append(RULES, packetFilter(files));
+        files.file("/etc/service/link/run", RUN, NodeFiles.EXECUTABLE);
         files.reservedPorts.add(Integer.toString(Port.TOXIPROXY_CONTROL.number()));
         files.reservedPorts.add(files.links.get(0).listenPort() + "-"
                 + files.links.get(files.links.size() - 1).listenPort());

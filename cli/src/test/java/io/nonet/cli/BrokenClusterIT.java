@@ -1,0 +1,172 @@
+package io.nonet.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.nonet.chaos.Chaos;
+import io.nonet.chaos.link.LinkControl;
+import io.nonet.cli.command.CliContext;
+import io.nonet.cli.command.ExitCode;
+import io.nonet.cluster.Cluster;
+import io.nonet.cluster.Machine;
+import io.nonet.cluster.Service;
+import io.nonet.docker.DockerProvisioner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is broken stays broken until the user heals it, and {@code nonet status} names it. On a real cluster of three nodes. */
+@SuppressWarnings("NullAway.Init")
+class BrokenClusterIT {
+    private static final String NAME = "broken-" + UUID.randomUUID().toString().substring(0, 8);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** Kills Toxiproxy three times. Each time it calls a server without a pause, until the new process takes the call. */
+    private static final String PROBE_DURING_RESTARTS = """
+            for time in 1 2 3; do
+                old=$(cat /etc/service/link/supervise/pid)
+                sv kill /etc/service/link
+                while [ -e /proc/$old ]; do :; done
+                until /usr/local/lib/nonet/probe 2000 tcp:$0:8300:0 | grep -v refused; do :; done
+            done
+            """;
+
+    @TempDir
+    private static Path folder;
+
+    private final Cluster cluster = context(TestingTerminal.plain()).attach(NAME);
+
+    @BeforeAll
+    static void launch() throws IOException {
+        Files.writeString(folder.resolve("nonet.yaml"), "layout: three\ndrivers: [raw_exec]\n");
+        nonet(ExitCode.OK, "up");
+    }
+
+    @AfterAll
+    static void remove() {
+        nonet(ExitCode.OK, "down");
+    }
+
+    @BeforeEach
+    void heal() {
+        nonet(ExitCode.OK, "heal");
+        cluster.readiness().recover(LIMIT.multipliedBy(3));
+    }
+
+    @Test
+    void linkFaultsOutliveToxiproxyAndTheMachine() {
+        Machine machine = cluster.machine("node-2");
+        Chaos chaos = Chaos.on(cluster);
+        nonet(ExitCode.OK, "partition node-2 / node-0");
+        nonet(ExitCode.OK, "partition node-2 / node-1 --mode refuse");
+
+        String probes = machine.run(
+                LIMIT.multipliedBy(3),
+                "cannot probe",
+                List.of(
+                        "sh",
+                        "-c",
+                        PROBE_DURING_RESTARTS,
+                        cluster.machine("node-0").address()));
+        assertThat(probes).contains(" silent ").doesNotContain(" data ");
+        await().atMost(LIMIT).until(chaos::adrift, List::isEmpty);
+
+        restartByHand(machine);
+        assertThat(chaos.adrift()).isEmpty();
+        assertThat(status().path("warnings")).isEmpty();
+
+        nonet(ExitCode.OK, "heal --no-repair");
+        restartByHand(machine);
+        assertThat(chaos.adrift()).isEmpty();
+    }
+
+    private void restartByHand(Machine machine) {
+        machine.powerOff();
+        machine.powerOn();
+        await().atMost(LIMIT).until(() -> cluster.consulSystem().answers(machine.node()));
+    }
+
+    @Test
+    void namesAPartitionWithoutAMajorityAndItsLoss() {
+        nonet(ExitCode.OK, "partition node-0 / node-1 / node-2");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(status().path("problems"))
+                .filteredOn(problem -> problem.asText().contains("no quorum"))
+                .hasSize(2));
+
+        new LinkControl(cluster).force(Map.of());
+
+        JsonNode status = status();
+        assertThat(status.path("warnings")).hasSize(1);
+        assertThat(status.path("problems").toString()).doesNotContain("no quorum");
+    }
+
+    @Test
+    void twoRunningServersHaveNoQuorumIfOneHasNoVote() {
+        cluster.machine("node-2").services().killAndKeepDown(Service.CONSUL);
+        await().atMost(LIMIT)
+                .until(() -> cluster.consulSystem().votes().voters().size() == 2);
+        nonet(ExitCode.OK, "kill node-1 machine");
+        await().atMost(LIMIT)
+                .until(() -> cluster.consulSystem().votes().lostQuorum().isPresent());
+        cluster.machine("node-2").services().start(Service.CONSUL);
+        await().atMost(LIMIT)
+                .until(() -> cluster.consulSystem().answers(cluster.topology().node("node-2")));
+
+        JsonNode status = status();
+
+        assertThat(status.at("/voters/consul")).map(JsonNode::asText).containsExactly("node-0", "node-1");
+        assertThat(status.path("problems"))
+                .map(JsonNode::asText)
+                .filteredOn(problem -> problem.contains("no quorum"))
+                .singleElement()
+                .asString()
+                .contains("Consul", "node-1", "node-2");
+    }
+
+    @Test
+    void withoutRepairOnlyFaultsAreHealed() {
+        nonet(ExitCode.OK, "kill node-1 consul");
+        cluster.machine("node-2").services().killAndKeepDown(Service.NOMAD);
+
+        assertThat(nonet(ExitCode.FAILED, "heal --wait --no-repair").said()).contains("node-2/nomad");
+        assertThat(cluster.readiness().halted()).containsExactly("node-2/nomad is down");
+
+        assertThat(nonet(ExitCode.OK, "heal").said()).contains("node-2/nomad", "--no-repair");
+        assertThat(cluster.readiness().halted()).isEmpty();
+    }
+
+    private static JsonNode status() {
+        TestingTerminal terminal = TestingTerminal.plain();
+        assertThat(TestingNonet.run(context(terminal), "status", "--json", "--name", NAME))
+                .isIn(ExitCode.OK, ExitCode.FAILED);
+        try {
+            return new JsonMapper().readTree(terminal.printed());
+        } catch (IOException e) {
+            throw new AssertionError(terminal.said(), e);
+        }
+    }
+
+    private static TestingTerminal nonet(int exitCode, String command) {
+        TestingTerminal terminal = TestingTerminal.plain();
+        assertThat(TestingNonet.run(context(terminal), (command + " --name " + NAME).split(" ", -1)))
+                .as("%s: %s", command, terminal.said())
+                .isEqualTo(exitCode);
+        return terminal;
+    }
+
+    private static CliContext context(TestingTerminal terminal) {
+        return new CliContext(terminal.terminal(), Clock.systemUTC(), folder, Map.of(), DockerProvisioner::connect);
+    }
+}
