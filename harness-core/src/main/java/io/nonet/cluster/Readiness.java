@@ -367,7 +367,7 @@ public final class Readiness {
 
     /** Advice for a problem that lasts belongs in the failure at the end of the wait. */
     private static String withoutAdvice(String problem) {
-        return problem.replaceFirst("\\. If this lasts, .*", "");
+        return problem.replaceFirst("\\. (If this lasts,|Wait until|Run) .*", "");
     }
 
     private void log(String message) {
